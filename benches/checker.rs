@@ -4,8 +4,8 @@
 
 use std::time::Instant;
 
-use faultline::checker::specs::TwoPhase;
-use faultline::checker::{Checker, all_threads};
+use faultline_checker::specs::TwoPhase;
+use faultline_checker::{Checker, all_threads};
 
 fn seconds(managers: usize, threads: usize) -> (f64, u64) {
     let start = Instant::now();

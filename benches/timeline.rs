@@ -5,8 +5,8 @@ mod common;
 
 use std::time::Instant;
 
-use faultline::scene::{Scene, Viewport};
-use faultline::words::Lang;
+use faultline_engine::words::Lang;
+use faultline_pictures::scene::{Scene, Viewport};
 
 const EVENTS: usize = 100_000;
 

@@ -1,7 +1,8 @@
 //! Passes work to the interpreters and to the parser of SQL, which are programs of their own in a browser.
 
 use faultline_engine::words::Lang;
-use faultline_protocols::program::{self, LuaServer, connect_lua_runner};
+use faultline_kernel::services::redis::lua;
+use faultline_protocols::program;
 use faultline_protocols::wallet::{self, Marked};
 use faultline_python::call::write_request;
 use faultline_python::{Paused, Reply};
@@ -18,7 +19,7 @@ pub const SQL_MARKERS: &str = "markSql";
 /// Connects the protocols to the interpreters that this page or worker has loaded.
 pub fn connect() {
     program::connect(run, |task| run_lua(task, &mut |_| None));
-    connect_lua_runner(run_lua);
+    lua::connect_runner(run_lua);
     wallet::connect(|text, engine| {
         // Of the two engines, the second is MySQL.
         let answer =
@@ -49,7 +50,7 @@ fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
     Some(paused.unwrap_or_else(|| Paused::dead("MemoryError: the browser stopped this program")))
 }
 
-fn run_lua(task: &[u8], server: &mut LuaServer<'_>) -> Option<Vec<u8>> {
+fn run_lua(task: &[u8], server: &mut lua::Server<'_>) -> Option<Vec<u8>> {
     let mut ask = |command: Vec<u8>| server(&command);
     let ask = ScopedClosure::<dyn FnMut(Vec<u8>) -> Option<Vec<u8>>>::borrow_mut_aborting(&mut ask);
     let answer = function(LUA)?.call2(&JsValue::NULL, &Uint8Array::from(task), ask.as_js_value());

@@ -68,7 +68,7 @@ mod worker {
         let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
         let lab = Rc::new(LabWorker {
             scope,
-            runner: RefCell::new(Runner::for_page()),
+            runner: RefCell::new(Runner::default()),
             next: channel.port1(),
             goes_on: Cell::new(false),
             asks: Cell::new(0),

@@ -245,7 +245,7 @@ impl Steps<'_> {
             command: record.command.clone(),
             sent: sent.collect(),
             crashes_before: record.unsent.iter().map(|unsent| name(unsent.to)).collect(),
-            crashes_saving: record.crashed_saving(),
+            crashes_saving: record.crashed_saving,
             strikes_at: matches!(record.step.action, Action::CrashSending { .. })
                 .then(|| self.timeline.strikes_at(step)),
             events: record.events.iter().map(|event| self.event(event)).collect(),

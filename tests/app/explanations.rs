@@ -1,11 +1,15 @@
 //! Runs that are easy to explain wrongly, and what the page says of them.
 
-use faultline::engine::script::judge;
-use faultline::lab::rivals::RunOutcome;
-use faultline::lab::sheet::{Block, Item, Tone};
-use faultline::page::state::{Act, LabAct, PlayAct};
-use faultline::words::Lang;
-use faultline::words::narrate::{caption, news_of_run};
+use faultline::page::state::{Act, PlayAct};
+use faultline_engine::explain::what_if::Sweep;
+use faultline_engine::explain::why::why;
+use faultline_engine::script::judge;
+use faultline_engine::words::narrate::{caption, news_of_run};
+use faultline_engine::words::why::MessageWords;
+use faultline_engine::words::{self, Lang, what_if};
+use faultline_engine::{Script, Timeline};
+use faultline_lab::rivals::{RivalScript, RunOutcome, protocols_beside};
+use faultline_lab::sheet::Tone;
 
 use super::session::Session;
 use crate::common::command::{run_with_input, said};
@@ -59,20 +63,36 @@ play until quiet
 
 const COMES_BACK_LATE: &str = "restart transfers\nplay until quiet\n";
 
-/// Asks why a law broke, and returns the steps of the answer.
-fn causes(session: &mut Session, law: &str) -> Vec<Item> {
-    session.ask(&format!("why {law}"), None);
-    let Block::List(causes) = &session.sheet().blocks[0] else { panic!("{}", session.text()) };
-    causes.clone()
+/// Returns the steps that `faultline why` lists for a law.
+fn causes(session: &Session, law: &str) -> Vec<MessageWords> {
+    let run = session.page.run().look();
+    let account = why(&run, run.world().law(law).expect("a law")).expect("it is broken");
+    words::why::account(Lang::En, &run, &account)
 }
 
-/// Returns the first list below a heading.
-fn listed(session: &Session, heading: &str) -> Vec<Item> {
-    let blocks = session.sheet().blocks.iter();
-    let mut below = blocks.skip_while(|block| **block != Block::Heading(heading.into()));
-    let list =
-        below.find_map(|block| if let Block::List(items) = block { Some(items) } else { None });
-    list.unwrap_or_else(|| panic!("no {heading} in {}", session.text())).clone()
+/// Plays a script to its end, and colours the track of the slider whose title begins with `title`.
+fn slider(script: &str, title: &str) -> (Timeline, Sweep) {
+    let mut run = Script::parse(script).expect(script).play().timeline;
+    run.play_out();
+    let names = run.world().names();
+    let is_wanted = |sweep: &Sweep| what_if::dial(Lang::En, &names, &sweep.dial).starts_with(title);
+    let mut sweep = Sweep::with_returns(&run).into_iter().find(is_wanted).expect(title).widened();
+    while sweep.go_on(&run) {}
+    (run, sweep)
+}
+
+/// Lists how the run ends on each stretch of a slider's track.
+fn endings(sweep: &Sweep) -> Vec<String> {
+    sweep
+        .stretches()
+        .iter()
+        .map(|stretch| what_if::ending_among(Lang::En, sweep, stretch))
+        .collect()
+}
+
+fn is_harmless_at_first(sweep: &Sweep) -> bool {
+    let first = &sweep.stretches()[0];
+    first.ending.broken.is_empty() && !sweep.is_inconclusive(first.from)
 }
 
 #[test]
@@ -95,56 +115,55 @@ fn a_second_blockage_is_not_blamed_on_the_first() {
 
 #[test]
 fn a_delay_is_not_called_needed_if_the_crash_blocks_the_transfer_anyway() {
-    let mut session = Session::with(FOUR_FAULTS);
-    session.ask("why every_transfer_is_settled", None);
-    let Block::List(causes) = &session.sheet().blocks[0] else { panic!("{}", session.text()) };
-    let note = |step| causes.iter().find(|cause| cause.at == step).map(|cause| &*cause.note);
-    assert_eq!(note("4"), Some("This plays a part, but without it the law breaks in another way."));
-    assert_eq!(note("7"), Some("Without this, the law is not broken."));
+    let causes = causes(&Session::with(FOUR_FAULTS), "every_transfer_is_settled");
+    let note = |step| causes.iter().find(|cause| cause.step == step).map(|cause| &*cause.note);
+    assert_eq!(note(4), Some("This plays a part, but without it the law breaks in another way."));
+    assert_eq!(note(7), Some("Without this, the law is not broken."));
 }
 
 #[test]
 #[ignore = "thorough"]
-fn what_if_looks_far_enough_to_see_the_late_charge_do_harm() {
-    let mut session = Session::with(LATE_CHARGE);
-    session.ask("what-if", None);
-    for number in ["Work: 2 s", "Bank time-out: 10 s"] {
-        assert!(
-            listed(&session, number).iter().any(|values| values.text.contains("charged twice"))
-        );
+fn a_slider_looks_far_enough_to_see_the_late_charge_do_harm() {
+    for number in ["Work", "Bank time-out"] {
+        let (_, sweep) = slider(LATE_CHARGE, number);
+        assert!(endings(&sweep).iter().any(|ending| ending.contains("charged twice")), "{number}");
     }
-    let same = listed(&session, "These make no difference here");
-    let delay = same.iter().find(|number| number.text.starts_with("How long to delay"));
-    let tried = &delay.expect("the delay is a number, too").note;
-    assert!(tried.starts_with("Tried ") && tried.ends_with(" values from 0 s to 2 min"), "{tried}");
+    let (_, delay) = slider(LATE_CHARGE, "How long to delay");
+    let tried = what_if::tried(Lang::En, &delay);
+    assert!(!delay.matters() && tried.ends_with(" values from 0 s to 2 min"), "{tried}");
 }
 
 #[test]
 #[ignore = "thorough"]
-fn the_sliders_show_the_values_of_the_run_that_is_open() {
-    let mut session = Session::with(LATE_CHARGE);
-    session.ask("what-if", None);
-    let shortest = listed(&session, "Lease: 30 s").remove(0);
-    session.act(Act::Lab(LabAct::Visit(shortest.place.expect("a run"))));
-    listed(&session, &shortest.at.replace("up to", "Lease:"));
-    let longer = listed(&session, "Work: 2 s").remove(1);
-    session.act(Act::Lab(LabAct::Visit(longer.place.expect("a run"))));
-    assert!(session.text().contains("Lease: 30 s") && !session.text().contains("Work: 2 s"));
+fn a_slider_shows_from_which_pause_on_alice_pays_twice() {
+    let script = faultline_lessons::scripts::find("the-lock-that-expired").expect("a script").text;
+    let (run, pause) = slider(script, "How long to pause worker-a");
+    for (microseconds, times) in [(1_000_000, 1), (28_100_000, 1), (28_300_000, 2)] {
+        let turned = pause.dial.turn(&run, microseconds);
+        assert_eq!(turned.world().books().payments[0].times(), times, "{microseconds}");
+    }
+    let endings = endings(&pause);
+    assert!(
+        endings[0].contains("charged once") && endings.concat().contains("charged twice"),
+        "{endings:?}"
+    );
 }
 
 #[test]
 #[ignore = "thorough"]
-fn each_row_of_what_if_differs_from_the_next_and_opens_a_run_that_ends_so() {
-    for (script, number) in [(LATE_CHARGE, "Work: 2 s"), (FOUR_FAULTS, "Ask again: 10 s")] {
-        let mut session = Session::with(script);
-        session.ask("what-if", None);
-        let rows = listed(&session, number);
-        assert!(rows.windows(2).all(|pair| pair[0].text != pair[1].text), "{rows:?}");
-        for row in rows {
-            session.act(Act::Lab(LabAct::Visit(row.place.expect("a run"))));
-            let payment = row.text.split(';').next().expect("a payment");
-            assert!(session.ledger().contains(payment), "{row:?}");
-            assert!(!payment.ends_with("yet charged"), "a double charge must be named: {row:?}");
+fn each_stretch_of_a_slider_differs_from_the_next_and_opens_a_run_that_ends_so() {
+    for (script, number) in [(LATE_CHARGE, "Work"), (FOUR_FAULTS, "Ask again")] {
+        let (run, sweep) = slider(script, number);
+        let endings = endings(&sweep);
+        assert!(endings.windows(2).all(|pair| pair[0] != pair[1]), "{endings:?}");
+        for (stretch, ending) in sweep.stretches().iter().zip(&endings) {
+            let turned = sweep.dial.turn(&run, sweep.now.clamp(stretch.from, stretch.to));
+            let payment = ending.split(';').next().expect("a payment");
+            assert!(
+                Session::with(&Script::of(&turned, "").to_string()).ledger().contains(payment),
+                "{ending}"
+            );
+            assert!(!payment.ends_with("yet charged"), "a double charge must be named: {ending}");
         }
     }
 }
@@ -172,7 +191,7 @@ fn longer_work_is_played_on_to_the_second_charge() {
 }
 
 #[test]
-fn what_if_survives_a_backup_that_has_more_deposits_than_its_primary() {
+fn a_sweep_survives_a_backup_that_has_more_deposits_than_its_primary() {
     let script = "run agree/primary-backup\nset failover by-time-out\nseed 37\n\
         at 0s submit deposit 1\nat 0s submit deposit 2\nplay 6 steps\ncrash replica-a\nplay 4 steps\n\
         pause replica-b 1s\nplay 4 steps\npause gateway-b 1s\nplay 24 steps\nrestart replica-a\nplay 6 steps\n";
@@ -183,17 +202,14 @@ fn what_if_survives_a_backup_that_has_more_deposits_than_its_primary() {
 #[test]
 #[ignore = "thorough"]
 fn no_protocol_is_green_with_half_a_transfer() {
-    let mut session = Session::with(FOUR_FAULTS);
-    session.ask("table", None);
-    let lines = session.sheet().blocks.iter().flat_map(|block| match block {
-        Block::Table(_, lines) => &lines[..],
-        _ => &[],
-    });
-    for cell in lines.flat_map(|line| &line.cells) {
-        assert!(cell.tone != Tone::Good || !cell.text.contains("half done"), "{cell:?}");
-        assert_ne!(cell.text, "stuck: done");
+    let mine = Script::parse(FOUR_FAULTS).expect("a script").play().timeline;
+    let rivals = protocols_beside(mine.setup().entry)
+        .filter_map(|entry| RivalScript::variant(mine.setup().under(entry), None).play(&mine));
+    let outcomes: Vec<RunOutcome> = rivals.map(|rival| rival.outcome(Lang::En)).collect();
+    assert!(outcomes.iter().any(|outcome| outcome.tone == Tone::Bad));
+    for RunOutcome { tone, news, .. } in outcomes {
+        assert!(tone != Tone::Good || !news.contains("half done"), "{news}");
     }
-    assert!(session.text().contains("debited 5 times"), "{}", session.text());
 }
 
 #[test]
@@ -216,16 +232,11 @@ fn a_payment_is_committed_before_its_server_hears_of_it() {
 
 #[test]
 #[ignore = "thorough"]
-fn why_and_what_if_both_blame_the_slow_wire() {
-    let mut session = Session::with(SLOW_WIRE);
-    let causes = causes(&mut session, "an_order_is_charged_once");
+fn why_blames_the_slow_wire() {
+    let causes = causes(&Session::with(SLOW_WIRE), "an_order_is_charged_once");
     let blamed: Vec<_> =
         causes.iter().filter(|cause| cause.note.to_lowercase().contains("without")).collect();
-    assert!(blamed.len() == 1 && blamed[0].text.contains("becomes slow"), "{blamed:?}");
-    session.ask("what-if", None);
-    let decided = &listed(&session, "When was it lost?")[0];
-    assert!(decided.note.starts_with("This step decided it"), "{decided:?}");
-    assert_eq!(decided.place, blamed[0].place);
+    assert!(blamed.len() == 1 && blamed[0].sentence.contains("becomes slow"));
 }
 
 fn headline(lang: Lang, session: &Session) -> String {
@@ -245,8 +256,11 @@ fn a_transfer_that_is_aborted_after_its_customer_gave_up_lacks_only_the_answer()
     );
     let told = |session: &Session| caption(Lang::En, &session.page.run().look()).expect("a step");
     assert!(session.is_red() && told(&session).ends_with("the customer got no answer."));
-    causes(&mut session, "every_transfer_is_settled");
-    assert!(!session.text().contains("never settled"), "{}", session.text());
+    assert!(
+        causes(&session, "every_transfer_is_settled")
+            .iter()
+            .all(|cause| !cause.note.contains("never settled"))
+    );
     session.act(Act::Seek(60));
     assert_eq!(headline(Lang::En, &session), "Transfer 7 blocked: banks in doubt");
     assert!(told(&session).contains("are in doubt, and the coordinator is down"));
@@ -290,20 +304,20 @@ fn payments_with_an_unknown_result_get_no_tick() {
 
 #[test]
 fn an_order_that_is_charged_after_its_customer_gave_up_lacks_only_the_answer() {
-    let mut session = Session::with(
+    let session = Session::with(
         "run lock/redis\nset lease 600s\nat 0s submit order 42\n\
          when worker-a acquires pause worker-a 150s\nplay until quiet\n",
     );
     assert_eq!(headline(Lang::En, &session), "Order 42 given up, yet charged");
     let told = caption(Lang::En, &session.page.run().look()).expect("a step");
     assert!(!told.contains("never settled"), "{told}");
-    let why = causes(&mut session, "every_order_is_settled").pop().expect("a cause");
+    let why = causes(&session, "every_order_is_settled").pop().expect("a cause");
     assert_eq!(why.note, "Here the law breaks: the customer got no answer.");
 }
 
 #[test]
 fn why_says_what_blocks_two_phase_commit_and_ends_on_the_banks() {
-    let causes = causes(&mut Session::with(COORDINATOR_CRASHES), "every_transfer_is_settled");
+    let causes = causes(&Session::with(COORDINATOR_CRASHES), "every_transfer_is_settled");
     let last = &causes.last().expect("a cause").note;
     assert!(last.contains("may neither commit nor abort by itself"), "{last}");
     assert!(last.ends_with("bank-north and bank-south stays locked until the decision arrives."));
@@ -311,35 +325,26 @@ fn why_says_what_blocks_two_phase_commit_and_ends_on_the_banks() {
 
 #[test]
 #[ignore = "thorough"]
-fn what_if_brings_a_crashed_coordinator_back() {
-    let mut session = Session::with(COORDINATOR_CRASHES);
-    session.ask("what-if", None);
-    let returns = listed(&session, "transfers comes back after: never");
-    assert_eq!(returns[0].tone, Tone::Good, "{returns:?}");
-    let late = &returns.last().expect("a stretch").text;
+fn a_slider_brings_a_crashed_coordinator_back() {
+    let (run, back) = slider(COORDINATOR_CRASHES, "transfers comes back after");
+    assert!(is_harmless_at_first(&back) && back.dial.turn(&run, 1_000_000).broken().is_empty());
+    let late = endings(&back).pop().expect("a stretch");
     assert!(late.ends_with("Transfer 7 aborted; the customer got no answer"), "{late}");
-    session.fill("dial-0", "1000000");
-    assert!(!session.is_red() && session.text().contains("transfers comes back after: 1 s"));
-
-    let same = listed(&session, "These make no difference here");
-    assert!(same.iter().any(|number| number.text == "Alice’s balance"), "{same:?}");
-    assert!(same.iter().all(|number| number.note.matches(", ").count() < 6), "{same:?}");
+    assert!(!slider(COORDINATOR_CRASHES, "Alice’s balance").1.matters());
 }
 
 #[test]
 #[ignore = "thorough"]
-fn what_if_moves_a_restart_that_was_made_by_hand() {
-    let mut session = Session::with(&format!("{COORDINATOR_CRASHES}{COMES_BACK_LATE}"));
-    session.ask("what-if", None);
-    assert_eq!(listed(&session, "transfers comes back after: 119.99 s")[0].tone, Tone::Good);
+fn a_slider_moves_a_restart_that_was_made_by_hand() {
+    let (_, back) =
+        slider(&format!("{COORDINATOR_CRASHES}{COMES_BACK_LATE}"), "transfers comes back after");
+    assert_eq!(what_if::value(Lang::En, &back.dial, back.now), "119.99 s");
+    assert!(is_harmless_at_first(&back));
 }
 
 #[test]
 #[ignore = "thorough"]
-fn what_if_brings_back_a_coordinator_that_crashed_between_two_sends() {
-    let mut session = Session::with(
-        "run commit/two-phase\nat 0s submit transfer 7\nplay 5 steps\ncrash transfers sending 0\nplay until quiet\n",
-    );
-    session.ask("what-if", None);
-    assert_eq!(listed(&session, "transfers comes back after: never")[0].tone, Tone::Good);
+fn a_slider_brings_back_a_coordinator_that_crashed_between_two_sends() {
+    let script = "run commit/two-phase\nat 0s submit transfer 7\nplay 5 steps\ncrash transfers sending 0\nplay until quiet\n";
+    assert!(is_harmless_at_first(&slider(script, "transfers comes back after").1));
 }

@@ -1,33 +1,36 @@
 //! The page and its laboratory together, without a browser.
 
 use super::session::Session;
-use faultline::engine::Script;
-use faultline::lab::Command;
-use faultline::lab::sheet::{Block, Place};
 use faultline::page::run::Run;
+use faultline::page::state::notice::Notice;
 use faultline::page::state::{Act, LabAct, OpenRun};
-use faultline::words::Lang;
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
+use faultline_lab::sheet::{Block, Kind};
+use faultline_lab::{Command, Goal};
 
 #[test]
 fn what_is_found_is_opened_where_the_law_breaks_and_can_be_explained() {
     let mut session = Session::new();
-    session.ask("break", None);
-    session.ask("break go", Some(0));
+    session.ask(Command::Form(Goal::Break), None);
+    session.ask(Command::Search(Goal::Break), Some(0));
     assert_eq!(session.sheet().title, "It breaks");
     assert!(session.text().contains("breaks with 1 "), "{}", session.text());
     assert_eq!((session.page.runs.len(), session.page.at), (2, 1));
     let here = session.page.run().look().position();
     assert_eq!(session.page.run().look().world().books().payments[0].times(), 2);
 
-    session.ask("why an_order_is_charged_once", Some(1));
-    assert!(session.sheet().title.ends_with(&format!("broke at step {here}")));
-    let steps = session.places().iter().map(|place| place.step as usize).collect();
-    assert_eq!(session.page.lab.causes(session.page.run()), Some(steps));
-    let first = session.places()[0];
-    session.act(Act::ShowRun(0));
-    session.act(Act::Lab(LabAct::Visit(first)));
+    let buttons = session.sheet().blocks.iter().flat_map(|block| match block {
+        Block::Buttons(buttons) => &buttons[..],
+        _ => &[],
+    });
+    let why = buttons.filter_map(|button| Some((button.explains.clone()?, button.run))).next();
+    let (law, run) = why.expect("a button for Why?");
+    assert_eq!(law, "an_order_is_charged_once");
+    session.act(Act::ToStart);
+    session.act(Act::Why { law, found: Some(run) });
     assert_eq!((session.page.at, session.page.runs.len()), (1, 2));
-    assert_eq!(session.page.run().look().position(), first.step as usize);
+    assert_eq!(session.page.run().look().position(), here);
 }
 
 fn grid_of(sql: &str) -> Session {
@@ -94,7 +97,7 @@ fn the_grid_names_the_column_whose_values_are_not_known() {
 #[test]
 fn of_several_laws_the_most_serious_is_shown() {
     let mut session = Session::new();
-    session.ask("break any", None);
+    session.ask(Command::BreakAny, None);
     assert_eq!(session.sheet().title, "It breaks");
     assert!(session.text().contains("An order is charged once"), "{}", session.text());
     assert_eq!(session.page.run().look().world().books().payments[0].times(), 2);
@@ -104,8 +107,8 @@ fn of_several_laws_the_most_serious_is_shown() {
 fn with_fencing_the_law_is_proved_within_its_bounds_in_both_languages() {
     let mut session = Session::new();
     session.act(Act::Set("fencing", "on".into()));
-    session.ask("prove", None);
-    session.ask("prove go", Some(0));
+    session.ask(Command::Form(Goal::Prove), None);
+    session.ask(Command::Search(Goal::Prove), Some(0));
     assert_eq!(session.sheet().title, "It holds");
     let said = session.text();
     assert!(said.contains("“An order is charged once” holds under 1 fault."), "{said}");
@@ -125,7 +128,7 @@ fn money_that_an_outage_loses_is_not_called_safe() {
     let mut session = Session::new();
     session.act(Act::Follow("play-checkout/webhooks".into()));
     session.act(Act::Set("duplicates", "unique-id".into()));
-    session.ask("break any", Some(0));
+    session.ask(Command::BreakAny, Some(0));
     let said = session.text();
     assert_eq!(session.sheet().title, "An outage can lose money", "{said}");
     assert!(
@@ -148,9 +151,9 @@ fn what_must_happen_in_the_end_is_asked_for_where_others_can_go_on() {
         session.act(Act::Set("fencing", "on".into()));
         session.act(Act::Set("acquire", acquire.into()));
         // Whatever was filled in before is not meant.
-        session.ask("break", None);
+        session.ask(Command::Form(Goal::Break), None);
         session.fill("law", "money_is_conserved");
-        session.ask("break any", Some(0));
+        session.ask(Command::BreakAny, Some(0));
         assert_eq!(session.sheet().title, title, "{}", session.text());
         assert!(session.text().contains("Every order is settled"), "{}", session.text());
         let left_out = ["only worker-a, worker-b may fail", "1 crash of redis blocks the order"];
@@ -158,51 +161,25 @@ fn what_must_happen_in_the_end_is_asked_for_where_others_can_go_on() {
         assert_eq!(says_so, title == BLOCKS, "{}", session.text());
     }
     let mut session = Session::new();
-    session.ask("break", None);
+    session.ask(Command::Form(Goal::Break), None);
     let workers = "<option value=\"workers\" selected>";
     assert!(!session.text().contains(workers), "{}", session.text());
     session.fill("law", "every_order_is_settled");
-    session.ask("break", None);
+    session.ask(Command::Form(Goal::Break), None);
     assert!(session.text().contains(workers), "{}", session.text());
-    session.ask("break go", Some(0));
+    session.ask(Command::Search(Goal::Break), Some(0));
     let said = session.text();
     let bounds = "(crash, drop, duplicate, delay; only worker-a, worker-b may fail)";
     assert!(said.contains(bounds), "{said}");
 }
 
 #[test]
-#[ignore = "thorough"]
-fn what_if_shows_from_which_pause_on_alice_pays_twice_and_opens_that_run() {
-    let mut session = Session::new();
-    session.ask("what-if", None);
-    let said = session.text();
-    for told in ["How long to pause worker-a: 40 s", "Lease: 30 s", "charged once", "charged twice"]
-    {
-        assert!(said.contains(told), "{told}: {said}");
-    }
-    let charged = |session: &Session| session.page.run().look().world().books().payments[0].times();
-    let runs = session.page.runs.len();
-    for (value, times) in [("1000000", 1), ("28100000", 1), ("28300000", 2)] {
-        session.fill("dial-0", value);
-        assert_eq!((charged(&session), session.page.runs.len()), (times, runs + 1), "{value}");
-    }
-    assert!(session.text().contains("How long to pause worker-a: 28.3 s"));
-    assert!(said.contains("This step decided it"), "{said}");
-    let places = session.places();
-    let places: Vec<Place> = places.into_iter().filter(|place| place.run > 0).collect();
-    session.act(Act::Lab(LabAct::Visit(places[0])));
-    assert_eq!(charged(&session), 1, "with the shortest pause");
-    session.act(Act::Lab(LabAct::Visit(places[1])));
-    assert_eq!(charged(&session), 2, "with a longer one");
-}
-
-#[test]
 fn what_a_payment_costs_is_drawn_and_can_be_saved() {
     let mut session = Session::new();
-    session.ask("experiment", None);
+    session.ask(Command::Experiments, None);
     assert!(session.text().contains("How long a pause until the customer pays twice?"));
-    session.ask("experiment costs", Some(0));
-    let drawn = session.sheet().parts.concat();
+    session.ask(Command::Experiment("costs".into()), Some(0));
+    let drawn = session.text();
     for wanted in [">Redlock</text>", "download=\"costs-lock.svg\"", "download=\"costs-lock.csv\""]
     {
         assert!(drawn.contains(wanted), "{wanted}: {drawn}");
@@ -215,11 +192,11 @@ fn without_time_a_lock_is_proved() {
     for (fencing, title) in [("on", "It holds"), ("off", "It breaks")] {
         let mut session = Session::new();
         session.act(Act::Set("fencing", fencing.into()));
-        session.ask("prove", None);
+        session.ask(Command::Form(Goal::Prove), None);
         session.fill("way", "asynchronous");
         session.fill("timers", "4");
         session.fill("faults", "0");
-        session.ask("prove go", Some(0));
+        session.ask(Command::Search(Goal::Prove), Some(0));
         assert_eq!(session.sheet().title, title);
     }
 }
@@ -227,36 +204,34 @@ fn without_time_a_lock_is_proved() {
 #[test]
 fn no_fault_breaks_nothing_and_the_bounds_are_said() {
     let mut session = Session::new();
-    session.ask("break", None);
+    session.ask(Command::Form(Goal::Break), None);
     session.fill("faults", "0");
-    session.ask("break go", Some(0));
+    session.ask(Command::Search(Goal::Break), Some(0));
     assert!(session.text().contains("holds without faults"), "{}", session.text());
-    session.ask("break", Some(0));
+    session.ask(Command::Form(Goal::Break), Some(0));
     assert!(session.text().contains("<option value=\"0\" selected>"), "it is still filled in");
 }
 
 /// The faults that are selected in the form.
 fn ticked(session: &Session) -> Vec<String> {
-    let boxes = session.sheet().parts.iter().filter(|part| part.contains(" checked>"));
-    boxes
-        .filter_map(|part| Some(part.split("name=\"").nth(1)?.split('"').next()?.to_owned()))
-        .collect()
+    let ticked = |block: &Block| match block {
+        Block::Field(field) if field.kind == Kind::Check && field.value == "on" => {
+            Some(field.name.clone())
+        }
+        _ => None,
+    };
+    session.sheet().blocks.iter().filter_map(ticked).collect()
 }
 
 #[test]
 fn with_another_law_other_bounds_are_proposed_but_what_was_filled_in_stays() {
     let mut session = Session::new();
-    session.ask("prove", None);
+    session.ask(Command::Form(Goal::Prove), None);
     assert_eq!(ticked(&session), ["crash", "pause", "cut", "drop", "duplicate", "delay"]);
-    let laws = |session: &Session| {
-        session.sheet().parts.iter().find(|part| part.contains("name=\"law\"")).cloned()
-    };
-    let before = laws(&session);
     session.fill("law", "every_order_is_settled");
     assert_eq!(ticked(&session), ["crash", "drop", "duplicate", "delay"]);
     assert!(session.text().contains("<option value=\"workers\" selected>"), "{}", session.text());
     assert!(session.text().contains("what must happen in the end"));
-    assert_eq!(laws(&session), before, "the field in use is not redrawn");
 
     // Selecting a default is a choice, too.
     session.fill("pause", "on");
@@ -278,52 +253,31 @@ fn with_another_law_other_bounds_are_proposed_but_what_was_filled_in_stays() {
 #[test]
 fn what_was_filled_in_is_told_until_it_has_arrived() {
     let mut session = Session::new();
-    session.ask("prove", None);
+    session.ask(Command::Form(Goal::Prove), None);
     // A busy page may deliver only its last ask.
     session.page.act(Act::Lab(LabAct::Fill("faults".into(), "0".into())));
     session.fill("drop", "");
-    session.ask("prove go", Some(0));
+    session.ask(Command::Search(Goal::Prove), Some(0));
     assert!(session.text().contains("holds without faults"), "{}", session.text());
 }
 
 #[test]
 fn the_law_that_the_form_shows_is_the_one_that_is_searched_for() {
     let mut session = Session::new();
-    let script = faultline::scripts::find("the-owner-died").expect("a script").text;
+    let script = faultline_lessons::scripts::find("the-owner-died").expect("a script").text;
     let run = Script::parse(script).expect("it can be read").play().timeline;
     session.act(Act::Open(OpenRun(Run::new(run))));
-    session.ask("break", None);
+    session.ask(Command::Form(Goal::Break), None);
     assert!(session.text().contains("<option value=\"every_order_is_settled\" selected>"));
-    session.ask("break go", Some(0));
+    session.ask(Command::Search(Goal::Break), Some(0));
     assert!(session.text().contains("“Every order is settled” breaks"), "{}", session.text());
-}
-
-#[test]
-fn two_settings_are_laid_side_by_side_and_the_other_run_opens_when_it_is_visited() {
-    let mut session = Session::new();
-    session.act(Act::ToEnd);
-    session.act(Act::ToEnd);
-    session.ask("compare", None);
-    let text = session.text();
-    assert!(text.contains("<option value=\"set fencing on\" selected>"), "the cure comes first");
-    assert_eq!(text.matches("class=\"lab-picture broad\"").count(), 2, "{text}");
-    assert!(text.contains("Order 42 charged twice") && text.contains("Order 42 charged once"));
-    assert!(text.contains("<tr class=\"differs\">"));
-    let places = session.places();
-    let right = *places.iter().find(|place| place.run == 1).expect("a step of the other run");
-    assert_eq!(session.page.runs.len(), 1);
-    session.act(Act::Lab(LabAct::Visit(right)));
-    session.act(Act::Lab(LabAct::Visit(Place { step: 3, ..right })));
-    assert_eq!((session.page.runs.len(), session.page.run().look().position()), (2, 3));
-    session.fill("with", "run lock/row");
-    assert!(session.text().contains("row") && session.text() != text, "another one at once");
 }
 
 #[test]
 #[ignore = "thorough"]
 fn the_par_of_every_challenge_is_one_fault() {
     for lesson in
-        faultline::lessons::LESSONS.iter().filter(|lesson| lesson.script.task.challenge.is_some())
+        faultline_lessons::LESSONS.iter().filter(|lesson| lesson.script.task.challenge.is_some())
     {
         let mut session = Session::new();
         session.act(Act::Challenge(Some(lesson.id)));
@@ -338,8 +292,8 @@ fn the_par_of_every_challenge_is_one_fault() {
 #[test]
 fn clicks_faster_than_their_delivery_all_count() {
     let mut session = Session::new();
-    session.ask("break", None);
-    session.tell(Act::Lab(LabAct::Ask("break go".into(), Some(0))));
+    session.ask(Command::Form(Goal::Break), None);
+    session.tell(Act::Lab(LabAct::Ask(Command::Search(Goal::Break), Some(0))));
     let press = |session: &mut Session, times| {
         let before = session.page.lab.number();
         for _ in 0..times {
@@ -362,7 +316,7 @@ fn clicks_faster_than_their_delivery_all_count() {
 #[test]
 fn answers_to_what_is_no_longer_asked_are_not_shown() {
     let mut session = Session::new();
-    session.page.act(Act::Lab(LabAct::Ask("history".into(), None)));
+    session.page.act(Act::Lab(LabAct::Ask(Command::History, None)));
     let text = session.page.lab.outgoing(0).next().expect("an ask");
     session.runner.ask(&text);
     let answer = session.runner.work(|| 0.0).expect("an answer");
@@ -372,4 +326,14 @@ fn answers_to_what_is_no_longer_asked_are_not_shown() {
     session.page.act(Act::Lab(LabAct::Answered("nonsense".into())));
     assert!(session.page.lab.sheet().is_none());
     assert!(!Command::Leave.begins_job());
+}
+
+#[test]
+fn a_request_that_a_newer_worker_cannot_read_ends_in_a_notice() {
+    let mut session = Session::new();
+    session.page.act(Act::Lab(LabAct::Ask(Command::History, None)));
+    let text = session.page.lab.outgoing(0).next().expect("an ask").replace("History", "Retired");
+    let answer = session.runner.ask(&text).expect("an answer");
+    session.page.act(Act::Lab(LabAct::Answered(answer)));
+    assert_eq!((session.page.lab.is_open(), session.page.notice), (false, Some(Notice::Updated)));
 }

@@ -1,17 +1,16 @@
 //! Every lesson shows the run that it speaks of.
 
-use faultline::lab::sheet::Block;
-use faultline::lessons::{LESSONS, Side};
 use faultline::page::saved;
 use faultline::page::state::{Act, State};
-use faultline::words::Lang;
+use faultline_engine::words::Lang;
+use faultline_lessons::{LESSONS, Side};
 use faultline_tiers::sweep;
 
 use super::session::Session;
 
 /// Opens a part, from 1, by its name: a number in an address counts the released parts.
 fn at_part(id: &str, part: usize) -> Session {
-    let source = &faultline::lessons::find(id).expect("a lesson").source;
+    let source = &faultline_lessons::find(id).expect("a lesson").source;
     let mut names = source.lines().filter_map(|line| line.strip_prefix("say[")?.split(']').next());
     let name = names.nth(part - 1).expect("a part");
     let mut session = Session::new();
@@ -20,24 +19,15 @@ fn at_part(id: &str, part: usize) -> Session {
 }
 
 #[test]
-fn side_by_side_shows_the_broken_run_beside_the_cured_one() {
+fn the_end_of_a_lesson_tells_the_broken_run_from_the_cured_one() {
     for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.script.task.cure.is_some())) {
-        let mut session = at_part(lesson.id, lesson.script.task.parts.len());
-        let outcomes = session
-            .page
-            .run()
-            .lesson_state()
-            .and_then(|lesson_state| lesson_state.outcomes(Lang::En));
-        session.ask("compare", None);
-        let pictures = session.sheet().blocks.windows(3).filter_map(|blocks| match blocks {
-            [Block::Heading(name), Block::Text(news), Block::Picture(_)] => {
-                Some((name.clone(), news.text.clone()))
-            }
-            _ => None,
-        });
-        let told = outcomes.expect("a cure").map(|outcome| (outcome.label, outcome.headline));
-        assert_eq!(pictures.collect::<Vec<_>>(), told, "{}", lesson.id);
-        assert!(!session.text().contains("The same happens in both"), "{}", lesson.id);
+        let session = at_part(lesson.id, lesson.script.task.parts.len());
+        let lesson_state = session.page.run().lesson_state().expect("a lesson");
+        let [broken, cured] = lesson_state.outcomes(Lang::En).expect("a cure");
+        assert_ne!(broken.label, cured.label, "{}", lesson.id);
+        let [before, after] =
+            [Side::Mistake, Side::Cure].map(|side| lesson_state.rehearsed(side).fingerprint());
+        assert_ne!(before, after, "{}", lesson.id);
     }
 }
 

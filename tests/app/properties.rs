@@ -1,15 +1,15 @@
 //! What is said about a run is true: checked on 50 seeded runs with several faults in each arena.
 
-use faultline::catalog::{self, ARENAS, Arena, Setup};
-use faultline::engine::script::judge;
-use faultline::engine::what_if::{Dial, Sweep};
-use faultline::engine::{By, Instruction, Rule, Script, Timeline, Trigger, Until};
-use faultline::kernel::{Action, NodeId, Seed, Span};
-use faultline::lab::sheet::Block;
-use faultline::ledger::{Law, Verdict};
 use faultline::page::state::{Act, PlayAct};
-use faultline::protocols::settings::Range;
-use faultline::words::{Lang, what_if};
+use faultline_engine::catalog::{self, ARENAS, Arena, Setup};
+use faultline_engine::explain::what_if::{Dial, Sweep};
+use faultline_engine::explain::why::why;
+use faultline_engine::script::judge;
+use faultline_engine::words::{self, Lang, what_if};
+use faultline_engine::{By, Instruction, Rule, Script, Timeline, Trigger, Until};
+use faultline_kernel::{Action, NodeId, Seed, Span};
+use faultline_protocols::ledger::{Law, Verdict};
+use faultline_protocols::settings::Range;
 use faultline_tiers::by_tier;
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
@@ -144,16 +144,16 @@ fn the_page_and_the_command_line_judge_a_script_alike() {
 fn removing_a_fault_does_what_why_has_said() {
     let (mut needed, mut replaceable) = (0, 0);
     for (script, _) in runs() {
-        let mut session = Session::with(&script);
-        let run = shown(&session);
+        let run = shown(&Session::with(&script));
         for law in broken(&run) {
-            session.ask(&format!("why {}", law.name), None);
-            let Block::List(causes) = &session.sheet().blocks[0] else { panic!("{script}") };
+            let account = why(&run, law).expect(&script);
+            let causes = words::why::account(Lang::En, &run, &account);
+            let remarks = words::why::remarks(Lang::En, &account).concat();
             for (nth, step) in (run.rules().len()..).zip(faults(&run)) {
-                let cause = causes.iter().find(|cause| cause.at == step.to_string());
+                let cause = causes.iter().find(|cause| cause.step as usize == step);
                 let note = cause.map_or("", |cause| &cause.note);
                 let is_needed = note == "Without this, the law is not broken.";
-                let is_spare = session.text().contains(&format!("Step {step} was not needed"));
+                let is_spare = remarks.contains(&format!("Step {step} was not needed"));
                 if is_needed || is_spare || note.ends_with("the law breaks in another way.") {
                     let without = after(&script, Act::Play(PlayAct::RemoveFault(nth)));
                     let holds = !broken_in_the_end(&without).contains(&law);

@@ -2,13 +2,12 @@
 
 use std::cell::Cell;
 
-use faultline::lab::Runner;
-use faultline::lab::ask::Drawn;
-use faultline::lab::sheet::Place;
-use faultline::page::scripts;
+use faultline::page::board::{BoardProps, board};
 use faultline::page::state::{Act, LabAct, OpenRun, State};
-use faultline::page::view::board::{BoardProps, board};
-use faultline::words::Lang;
+use faultline::page::{scripts, written_block};
+use faultline_engine::words::Lang;
+use faultline_lab::sheet::Sheet;
+use faultline_lab::{Command, Runner};
 
 /// A page, and the runner that answers it.
 pub(super) struct Session {
@@ -77,27 +76,25 @@ impl Session {
         is_busy
     }
 
-    pub(super) fn ask(&mut self, command: &str, run: Option<u32>) {
-        self.act(Act::Lab(LabAct::Ask(command.into(), run)));
+    pub(super) fn ask(&mut self, command: Command, run: Option<u32>) {
+        self.act(Act::Lab(LabAct::Ask(command, run)));
     }
 
     pub(super) fn fill(&mut self, name: &str, value: &str) {
         self.act(Act::Lab(LabAct::Fill(name.into(), value.into())));
     }
 
-    pub(super) fn sheet(&self) -> &Drawn {
+    pub(super) fn sheet(&self) -> &Sheet {
         self.page.lab.sheet().expect("a sheet")
     }
 
     /// The sheet's HTML.
     pub(super) fn text(&self) -> String {
-        self.sheet().parts.concat()
-    }
-
-    /// Every step that the sheet leads to.
-    pub(super) fn places(&self) -> Vec<Place> {
-        let text = self.text();
-        let places = text.split("data-does=\"visit ").skip(1);
-        places.filter_map(|rest| Place::parse(rest.split('"').next()?)).collect()
+        self.sheet()
+            .blocks
+            .iter()
+            .map(written_block)
+            .collect::<String>()
+            .replace(" selected=\"selected\"", " selected")
     }
 }

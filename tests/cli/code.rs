@@ -39,7 +39,7 @@ fn json_has_the_settings_machines_and_lines_of_a_script() {
 
 #[test]
 fn every_protocol_prints_its_code_or_says_that_it_has_none() {
-    for entry in faultline::catalog::all() {
+    for entry in faultline_engine::catalog::all() {
         let protocol = format!("{}/{}", entry.arena.id, entry.id);
         let output = run(&["code", &protocol]);
         let refusal = format!("{protocol} has no listing. These have one: {}/", entry.arena.id);

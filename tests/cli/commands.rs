@@ -323,7 +323,7 @@ fn the_help_and_a_refusal_name_the_same_languages() {
 
 #[test]
 fn a_right_cure_is_no_error_however_it_is_named() {
-    for script in sweep(faultline::scripts::BUILT_IN) {
+    for script in sweep(faultline_lessons::scripts::BUILT_IN) {
         let cures = script.text.lines().filter_map(|line| line.strip_prefix("cure "));
         // What follows another protocol sets that one.
         let cures = cures.take_while(|cure| !cure.starts_with("run "));

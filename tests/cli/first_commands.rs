@@ -11,7 +11,7 @@ use crate::common::command::{
 
 #[test]
 fn a_protocols_name_plays_its_opening_run_to_the_end() {
-    for entry in sweep(faultline::catalog::all()) {
+    for entry in sweep(faultline_engine::catalog::all()) {
         let output = run(&["run", &format!("{}/{}", entry.arena.id, entry.id), "--json"]);
         assert_eq!(stderr(&output), "", "{}", entry.id);
         let report = json(&output);

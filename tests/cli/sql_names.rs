@@ -1,7 +1,7 @@
 //! Somebody's own SQL is told in its own names, and a paste without markers gets a proposal.
 
-use faultline::services::sql::{Engine, Marked, read};
-use faultline::words::Lang;
+use faultline_engine::words::Lang;
+use faultline_sql::{Engine, Marked, read};
 
 use super::sql::with_file;
 use crate::common::command::{json, stderr, stdout};

@@ -21,7 +21,7 @@ fn the_help_has_three_examples() {
 #[test]
 fn the_list_has_a_line_for_each_protocol_and_the_settings_of_one() {
     let all = in_terminal("list");
-    assert_eq!(all.lines().count(), faultline::catalog::all().count() + 2, "{all}");
+    assert_eq!(all.lines().count(), faultline_engine::catalog::all().count() + 2, "{all}");
     assert!(all.lines().all(|line| line.chars().count() <= 100), "{all}");
     let one = in_terminal("list lock/redis");
     assert!(one.contains("set watchdog") && stdout(&run(&["list"])).contains(&one), "{one}");

@@ -2,10 +2,10 @@
 //! matters.
 
 use crate::common::{anything, busy_run, setup, wander};
-use faultline::engine::compare::{Alike, Comparison, Row, Side};
-use faultline::engine::script::Script;
-use faultline::engine::{BranchId, Instruction, Timeline, Until};
-use faultline::kernel::{Action, NodeId, Span};
+use faultline_engine::explain::compare::{Alike, Comparison, Row, Side};
+use faultline_engine::script::Script;
+use faultline_engine::{BranchId, Instruction, Timeline, Until};
+use faultline_kernel::{Action, NodeId, Span};
 use proptest::prelude::*;
 
 fn played(script: &str) -> Timeline {
@@ -40,7 +40,7 @@ fn is_whole(comparison: &Comparison, left: usize, right: usize) {
 
 #[test]
 fn the_bank_that_refuses_is_where_fencing_differs() {
-    let text = faultline::scripts::find("the-lock-that-expired").expect("a script").text;
+    let text = faultline_lessons::scripts::find("the-lock-that-expired").expect("a script").text;
     let mistake = played(text);
     let script = Script::parse(text).expect("a script");
     let cure = script.cured().expect("it has a cure").play().timeline;
@@ -61,7 +61,7 @@ fn the_bank_that_refuses_is_where_fencing_differs() {
 
 #[test]
 fn the_reply_that_is_looked_at_is_where_checking_differs() {
-    let text = faultline::scripts::find("the-reply-nobody-read").expect("a script").text;
+    let text = faultline_lessons::scripts::find("the-reply-nobody-read").expect("a script").text;
     let mistake = played(text);
     let cure = Script::parse(text).expect("a script").cured().expect("a cure").play().timeline;
     let comparison = compared(&mistake, &cure);
@@ -72,7 +72,8 @@ fn the_reply_that_is_looked_at_is_where_checking_differs() {
 
 #[test]
 fn the_bank_that_does_not_ask_is_where_deciding_alone_differs() {
-    let text = faultline::scripts::find("the-bank-that-decided-alone").expect("a script").text;
+    let text =
+        faultline_lessons::scripts::find("the-bank-that-decided-alone").expect("a script").text;
     let mistake = played(text);
     let cure = played(&text.replace("set in-doubt decide-alone", "set in-doubt ask-others"));
     let comparison = compared(&mistake, &cure);

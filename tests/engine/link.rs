@@ -1,10 +1,10 @@
 //! A changed link unpacks to the original or to an error, never to anything else.
 
-use faultline::engine::link::{self, End, LinkError, PREFIX};
-use faultline::engine::script::MOST_BYTES;
-use faultline::engine::{Script, Timeline};
-use faultline::kernel::Fingerprint;
-use faultline::scripts::BUILT_IN;
+use faultline_engine::link::{self, End, LinkError, PREFIX};
+use faultline_engine::script::MOST_BYTES;
+use faultline_engine::{Script, Timeline};
+use faultline_kernel::Fingerprint;
+use faultline_lessons::scripts::BUILT_IN;
 use faultline_tiers::by_tier;
 use proptest::collection::vec;
 use proptest::prelude::*;

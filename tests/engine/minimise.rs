@@ -1,13 +1,13 @@
 //! Minimised counterexamples still break the law, and contain nothing that could be left out.
 
 use crate::common::{anything, setup, wander};
-use faultline::engine::minimise::{minimise, without};
-use faultline::engine::rerun::breach;
-use faultline::engine::script::Script;
-use faultline::engine::{Instruction, Move, Timeline, Until};
-use faultline::kernel::{Action, NodeId, Span};
-use faultline::ledger::Law;
-use faultline::protocols::lock;
+use faultline_engine::explain::minimise::{minimise, without};
+use faultline_engine::replay::rerun::breach;
+use faultline_engine::script::Script;
+use faultline_engine::{Instruction, Move, Timeline, Until};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_protocols::ledger::Law;
+use faultline_protocols::lock;
 use faultline_tiers::sweep;
 
 fn breaks(script: &Script, law: Law) -> bool {
@@ -61,7 +61,7 @@ fn a_run_of_steps_becomes_a_script_that_people_can_read() {
 
 #[test]
 fn a_built_in_script_has_nothing_to_leave_out() {
-    for built_in in sweep(faultline::scripts::BUILT_IN) {
+    for built_in in sweep(faultline_lessons::scripts::BUILT_IN) {
         let script = Script::parse(built_in.text).expect("a script");
         let run = script.play().timeline;
         for (law, _) in run.index().breaks() {

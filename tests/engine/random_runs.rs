@@ -2,12 +2,12 @@
 //!
 //! `RANDOM_RUNS` and `RANDOM_SEED` set the size and the seed of each batch.
 
-use faultline::catalog::{self, Setup};
-use faultline::engine::Timeline;
-use faultline::engine::explore::Fault::{self, Crash, Cut, Delay, Drop, Pause};
-use faultline::engine::explore::{Bounds, Question, RandomRuns, at_the_start};
-use faultline::engine::minimise::minimise;
-use faultline::kernel::NodeId;
+use faultline_engine::Timeline;
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::explain::minimise::minimise;
+use faultline_engine::explore::Fault::{self, Crash, Cut, Delay, Drop, Pause};
+use faultline_engine::explore::{Bounds, Question, RandomRuns, at_the_start};
+use faultline_kernel::NodeId;
 use faultline_tiers::{by_tier, sweep};
 
 use crate::common::setup;

@@ -1,14 +1,14 @@
 //! Rush hour: many customers under one schedule of faults, each a run of its own.
 
-use faultline::catalog::Setup;
-use faultline::engine::rush::{
+use faultline_engine::catalog::Setup;
+use faultline_engine::measure::rush::{
     AT_ONCE, Counts, Dot, DotKind, MOST_CUSTOMERS, RushDial, RushHour, RushRow,
 };
-use faultline::engine::{Script, Timeline};
-use faultline::kernel::{Action, Span};
-use faultline::ledger::{Cents, Settlement};
-use faultline::protocols::PLAYGROUNDS;
-use faultline::words::{Lang, rush as words};
+use faultline_engine::words::{Lang, rush as words};
+use faultline_engine::{Script, Timeline};
+use faultline_kernel::{Action, Span};
+use faultline_protocols::PLAYGROUNDS;
+use faultline_protocols::ledger::{Cents, Settlement};
 use faultline_tiers::sweep;
 
 const PAUSE: &str = "lock/redis?set=fencing=off&fault=at+20s+pause+worker-a+40s";

@@ -1,11 +1,11 @@
 //! Printing and reading a script gives the same script, and no text causes a panic.
 
-use faultline::catalog::{self, Setup};
-use faultline::engine::script::{Expectation, Lined, Script};
-use faultline::engine::{Anchor, Instruction, Move, Rule, Trigger, Until};
-use faultline::kernel::{Action, InFlight, Jump, NodeId, Rate, Seed, Span};
-use faultline::ledger::{Cents, PaymentId, Verdict};
-use faultline::protocols::lock;
+use faultline_engine::catalog::{self, Setup};
+use faultline_engine::script::{Expectation, Lined, Script};
+use faultline_engine::{Anchor, Instruction, Move, Rule, Trigger, Until};
+use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Seed, Span};
+use faultline_protocols::ledger::{Cents, PaymentId, Verdict};
+use faultline_protocols::lock;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -31,7 +31,7 @@ fn nodes() -> impl Strategy<Value = NodeId> {
 }
 
 fn anchors() -> impl Strategy<Value = Anchor> {
-    let verb = select(&lock::event::VERBS[..]);
+    let verb = select(lock::event::VERBS);
     (nodes(), verb, 1..5u32).prop_map(|(node, verb, nth)| Anchor { node, verb: verb.name, nth })
 }
 

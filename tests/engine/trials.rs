@@ -1,18 +1,18 @@
 //! Runs every protocol under the same faults: who charges the customer twice or loses half a transfer, and
 //! who never does.
 
-use faultline::engine::costs::Cost;
-use faultline::engine::trials::{Candidate, Fate, candidates, comparable};
-use faultline::kernel::Span;
-use faultline::protocols::settings::Settings;
-use faultline::protocols::trial::{Measure, Trial};
+use faultline_engine::measure::costs::Cost;
+use faultline_engine::measure::trials::{Candidate, Fate, candidates, comparable};
+use faultline_kernel::Span;
+use faultline_protocols::settings::Settings;
+use faultline_protocols::trial::{Measure, Trial};
 
 fn locks() -> Vec<Candidate> {
-    candidates(&faultline::protocols::lock::ARENA)
+    candidates(&faultline_protocols::lock::ARENA)
 }
 
 fn between_banks() -> Vec<Candidate> {
-    candidates(&faultline::protocols::commit::ARENA)
+    candidates(&faultline_protocols::commit::ARENA)
 }
 
 fn recommended(id: &str) -> Candidate {
@@ -133,10 +133,10 @@ fn two_that_wait_for_each_other_are_stuck_unless_one_makes_way() {
 #[test]
 fn a_cell_leads_to_its_run() {
     let ending =
-        recommended("none").put_to(&faultline::protocols::lock::ARENA.trials.all[0]).unwrap();
-    let script = faultline::engine::Script::parse(&ending.script).unwrap();
+        recommended("none").put_to(&faultline_protocols::lock::ARENA.trials.all[0]).unwrap();
+    let script = faultline_engine::Script::parse(&ending.script).unwrap();
     let mut run = script.timeline();
-    run.play(faultline::engine::Until::Quiet).unwrap();
+    run.play(faultline_engine::Until::Quiet).unwrap();
     assert!(run.index().breaks().iter().any(|(_, step)| *step as usize == ending.step));
 }
 
@@ -212,13 +212,13 @@ fn two_phase_commit_costs_what_its_presumption_says() {
 
 #[test]
 fn a_payment_with_an_unknown_result_is_stuck() {
-    let mut recipes = candidates(&faultline::protocols::wallet::ARENA).into_iter();
+    let mut recipes = candidates(&faultline_protocols::wallet::ARENA).into_iter();
     let guarded = recipes.find(|recipe| recipe.entry.id == "guarded-update").unwrap();
     assert_eq!(fate(&guarded, "reply-lost"), Some(Fate::Stuck));
 }
 
 fn queues() -> Vec<Candidate> {
-    candidates(&faultline::protocols::queue::ARENA)
+    candidates(&faultline_protocols::queue::ARENA)
 }
 
 #[test]
@@ -267,7 +267,7 @@ fn a_slow_worker_holds_up_a_batch_only_if_its_share_is_its_own() {
 }
 
 fn caches() -> Vec<Candidate> {
-    candidates(&faultline::protocols::cache::ARENA)
+    candidates(&faultline_protocols::cache::ARENA)
 }
 
 /// One that stands still with an old balance puts it back, unless the cache asks for a lease or reads itself.

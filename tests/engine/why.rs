@@ -1,15 +1,15 @@
 //! Explains why laws break: the causes of steps, and what a breach needed.
 
 use crate::common::{anything, setup, wander};
-use faultline::engine::Timeline;
-use faultline::engine::rerun::{Recipe, StepBudget, breach, retry};
-use faultline::engine::script::Script;
-use faultline::engine::why::causes::{Causes, Tie};
-use faultline::engine::why::{Part, why};
-use faultline::kernel::{Action, Fate, NodeId};
-use faultline::ledger::Law;
-use faultline::protocols::lock;
-use faultline::protocols::simulation::StepRecord;
+use faultline_engine::Timeline;
+use faultline_engine::explain::why::causes::{Causes, Tie};
+use faultline_engine::explain::why::{Part, why};
+use faultline_engine::replay::rerun::{Recipe, StepBudget, breach, retry};
+use faultline_engine::script::Script;
+use faultline_kernel::{Action, Fate, NodeId};
+use faultline_protocols::ledger::Law;
+use faultline_protocols::lock;
+use faultline_protocols::simulation::StepRecord;
 
 fn played(script: &str) -> Timeline {
     let performance = Script::parse(script).expect("a script").play();
@@ -97,7 +97,7 @@ fn a_delay_and_a_crash_are_behind_what_becomes_of_messages() {
 
 #[test]
 fn a_fault_that_was_not_needed_is_no_part_of_the_account() {
-    let text = faultline::scripts::find("the-lock-that-expired").expect("a script").text;
+    let text = faultline_lessons::scripts::find("the-lock-that-expired").expect("a script").text;
     let rule = "when worker-a acquires pause worker-a 40s";
     let more = format!("{rule}\nwhen redis grants jump gateway +1s\nat 3s pause gateway 1s");
     let run = played(&text.replace(rule, &more));
@@ -131,7 +131,7 @@ fn standstills(run: &Timeline) -> Vec<(String, String)> {
 
 #[test]
 fn a_deadlock_is_told_by_what_each_waits_for() {
-    let script = |name| faultline::scripts::find(name).expect("a script").text;
+    let script = |name| faultline_lessons::scripts::find(name).expect("a script").text;
     let told = |name: &'static str| standstills(&played(script(name)));
     let of = |who: &str, what: &str| (who.to_string(), what.to_string());
     assert_eq!(
@@ -154,7 +154,8 @@ fn a_deadlock_is_told_by_what_each_waits_for() {
 /// A worker that gave up waits for nobody, and neither does one that crashed.
 #[test]
 fn who_has_nothing_in_hand_does_not_stand_still() {
-    let text = faultline::scripts::find("setnx-then-the-lights-went-out").expect("a script").text;
+    let text =
+        faultline_lessons::scripts::find("setnx-then-the-lights-went-out").expect("a script").text;
     assert_eq!(standstills(&played(text)), []);
 }
 
@@ -206,7 +207,7 @@ fn an_account_ends_at_the_breach_and_every_order_in_it_was_needed() {
 /// A bank votes yes before its promise is on disk, and crashes.
 #[test]
 fn a_lost_promise_is_a_cause() {
-    let text = faultline::scripts::find("the-forgotten-promise").expect("a script").text;
+    let text = faultline_lessons::scripts::find("the-forgotten-promise").expect("a script").text;
     let run = played(text);
     let promise = arrived(&run, "PREPARE 7.1 100.00", true);
     let crash = done(&run, |action| matches!(action, Action::Crash { .. }));

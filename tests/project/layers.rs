@@ -186,7 +186,7 @@ fn a_path_after_crate_is_a_path_of_that_crates_files() {
         }
     }
     assert_eq!(detours, Vec::<String>::new(), "name the crate, or the folders");
-    for detour in ["engine::Script", "words::Lang", "kernel", "page::view::app::App"] {
+    for detour in ["engine::Script", "words::Lang", "kernel", "page::app::App"] {
         assert!(
             !follows_folders(&path("src"), &own_paths(&format!("crate::{detour}"))[0]),
             "{detour}"

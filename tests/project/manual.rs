@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline::engine::Script;
+use faultline_engine::Script;
 
 use crate::common::command::{faultline, stderr, stdout};
 

@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline::protocols::ARENAS;
+use faultline_protocols::ARENAS;
 
 fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
@@ -80,7 +80,7 @@ fn no_view_knows_a_protocol_an_arena_or_a_verb_by_its_name() {
         !is_test && !MAY_NAME_PROTOCOLS.iter().any(|file| path.ends_with(file))
     });
     let mut names = vec!["verb.name == \"".to_owned(), "catalog::find(\"".to_owned()];
-    for entry in faultline::catalog::all() {
+    for entry in faultline_engine::catalog::all() {
         let (arena, id) = (entry.arena.id, entry.id);
         names.extend([
             format!("\"{arena}/{id}\""),

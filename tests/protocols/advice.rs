@@ -11,12 +11,12 @@
 use std::fs;
 use std::path::Path;
 
-use faultline::engine::Script;
-use faultline::engine::explore::{
+use faultline_engine::Script;
+use faultline_engine::explore::{
     Bounds, Outcome, Question, Team, at_the_start, explore, tries_any_time,
 };
-use faultline::scripts::{BUILT_IN, BuiltIn, find};
-use faultline::words::Lang;
+use faultline_engine::words::Lang;
+use faultline_lessons::scripts::{BUILT_IN, BuiltIn, find};
 
 use crate::common::command::{json, run};
 

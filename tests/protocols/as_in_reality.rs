@@ -1,6 +1,6 @@
 //! Runs that end as they do with the real servers, or as the papers say.
 
-use faultline::engine::Script;
+use faultline_engine::Script;
 
 const RUNS: &[&str] = &[
     // A message keeps its delivery tag, so the first acknowledgement ends it: two workers run the task, not all.

@@ -8,9 +8,9 @@ use std::path::PathBuf;
 use std::process::Output;
 
 use crate::common::command::{run, run_script, stdout};
-use faultline::engine::script::{Expectation, Script};
-use faultline::ledger::{Law, Verdict};
-use faultline::scripts::{BUILT_IN, BuiltIn};
+use faultline_engine::script::{Expectation, Script};
+use faultline_lessons::scripts::{BUILT_IN, BuiltIn};
+use faultline_protocols::ledger::{Law, Verdict};
 use faultline_tiers::sweep;
 
 /// More cures: the script, the cure's name, and what replaces what.
@@ -28,7 +28,7 @@ const MORE_CURES: &[(&str, &str, (&str, &str))] = &[
 ];
 
 fn text(script: &str) -> &'static str {
-    faultline::scripts::find(script).expect("a built-in script").text
+    faultline_lessons::scripts::find(script).expect("a built-in script").text
 }
 
 /// The law that a script expects to be broken; `None` if it breaks none.

@@ -1,6 +1,6 @@
 //! The limit of a transactional message: its broker gives up.
 
-use faultline::engine::Script;
+use faultline_engine::Script;
 
 const OUTAGE: &str =
     include_str!("../../crates/lessons/tests/data/listings/commit-message-gives-up.script");

@@ -1,14 +1,14 @@
 //! `commit/python`: the rules of its banks and its log, what it refuses, and the causes that Why? names.
 
-use faultline::catalog;
-use faultline::engine::program::{gap, last_exception};
-use faultline::engine::{Script, Timeline};
-use faultline::ledger::{Cents, Settlement};
-use faultline::protocols::commit::series::{self, SeriesCause};
-use faultline::protocols::program::Program;
-use faultline::protocols::program::transfer::{EXAMPLES, is_transfer};
-use faultline::words::Lang;
+use faultline_engine::catalog;
+use faultline_engine::own_code::program::{gap, last_exception};
+use faultline_engine::words::Lang;
+use faultline_engine::{Script, Timeline};
 use faultline_pictures::explanation::Explanation;
+use faultline_protocols::commit::series::{self, SeriesCause};
+use faultline_protocols::ledger::{Cents, Settlement};
+use faultline_protocols::program::Program;
+use faultline_protocols::program::transfer::{EXAMPLES, is_transfer};
 
 use crate::common::explored;
 
@@ -171,7 +171,7 @@ fn a_transfer_is_told_from_a_worker() {
 #[test]
 fn a_helper_named_pay_is_told_why_it_has_no_banks() {
     let program = format!("def pay(key): south.credit(key)\n{}", transfer("pay(id)"));
-    let script = Script::parse(&faultline::engine::program::script_of(&program)).unwrap();
+    let script = Script::parse(&faultline_engine::own_code::program::script_of(&program)).unwrap();
     assert!(last_exception(&script.play().timeline).unwrap().error.contains("no pay()"));
 }
 
@@ -420,7 +420,7 @@ fn why_blames_an_exception_but_no_line_for_a_bank_that_stays_down() {
     );
     let run = play("at 0s crash bank-south", EXAMPLES[1].text);
     assert!(!run.broken().is_empty());
-    assert_eq!(faultline::engine::blame::of(&run, run.len()), None);
+    assert_eq!(faultline_engine::own_code::blame::of(&run, run.len()), None);
 }
 
 #[test]

@@ -1,13 +1,13 @@
 //! Work that is done twice without a crash: a second click, a job on two servers, a step after its compensation.
 
-use faultline::catalog;
-use faultline::engine::Timeline;
-use faultline::engine::explore::{
+use faultline_engine::Timeline;
+use faultline_engine::catalog;
+use faultline_engine::explore::{
     Bounds, Fault, Faults, Outcome, Question, at_the_start, explore, with_second_click,
 };
-use faultline::engine::script::Script;
-use faultline::kernel::NodeId;
-use faultline::ledger::Settlement;
+use faultline_engine::script::Script;
+use faultline_kernel::NodeId;
+use faultline_protocols::ledger::Settlement;
 
 const DOUBLE_CLICK: &str = "at 0s submit order 42\nat 200ms submit order 42";
 const CLICK_AFTER_ANSWER: &str = "at 0s submit order 42\nat 20s submit order 42";

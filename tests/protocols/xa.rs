@@ -1,9 +1,9 @@
 //! The recovery job under faults that end. A crash for good blocks every 2PC.
 
-use faultline::engine::explore::{
+use faultline_engine::explore::{
     Bounds, Fault, Faults, Outcome, Question, SearchOptions, at_the_start, explore_with,
 };
-use faultline::ledger::Law;
+use faultline_protocols::ledger::Law;
 
 use crate::common::setup;
 

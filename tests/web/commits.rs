@@ -1,6 +1,6 @@
 //! Two-phase commit: blocking it, and recovering.
 
-use faultline::page::view::browser;
+use faultline::page::browser;
 
 use crate::driver::*;
 

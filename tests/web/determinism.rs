@@ -1,6 +1,7 @@
 //! The browser computes what the command line does.
 
-use faultline::checker::{Checker, specs::TwoPhase};
+use faultline_checker::Checker;
+use faultline_checker::specs::TwoPhase;
 use wasm_bindgen_test::wasm_bindgen_test;
 
 use crate::common;

@@ -1,6 +1,6 @@
 //! Links to runs and courses: shared, released and damaged ones.
 
-use faultline::page::view::browser;
+use faultline::page::browser;
 
 use crate::driver::*;
 

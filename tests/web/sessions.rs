@@ -1,6 +1,6 @@
 //! A reload loses nothing.
 
-use faultline::page::view::browser;
+use faultline::page::browser;
 use gloo::utils::{body, document_element, window};
 use js_sys::{Function, Reflect};
 

@@ -12,8 +12,8 @@ mod theirs;
 use std::collections::BTreeMap;
 use std::process::ExitCode;
 
-use faultline::protocols::agree::raft::server::Part;
-use faultline::protocols::agree::raft::wire::{AppendEntries, Rpc};
+use faultline_protocols::agree::raft::server::Part;
+use faultline_protocols::agree::raft::wire::{AppendEntries, Rpc};
 
 use ours::{After, Answer, Handled, State};
 

@@ -1,10 +1,10 @@
 //! What a server of ours did with a message.
 
-use faultline::kernel::{Fate, NodeId, Outcome};
-use faultline::protocols::actor::{System, World};
-use faultline::protocols::agree::raft::log::{Command, Entry, Persistent};
-use faultline::protocols::agree::raft::server::Volatile;
-use faultline::protocols::agree::raft::wire::{AppendEntries, Rpc};
+use faultline_kernel::{Fate, NodeId, Outcome};
+use faultline_protocols::actor::{System, World};
+use faultline_protocols::agree::raft::log::{Command, Entry, Persistent};
+use faultline_protocols::agree::raft::server::Volatile;
+use faultline_protocols::agree::raft::wire::{AppendEntries, Rpc};
 
 #[derive(Debug)]
 pub struct Handled {

@@ -1,8 +1,8 @@
 //! The same message for a server of theirs.
 
-use faultline::kernel::NodeId;
-use faultline::protocols::agree::raft::server::Part;
-use faultline::protocols::agree::raft::wire::{AppendEntries, Rpc};
+use faultline_kernel::NodeId;
+use faultline_protocols::agree::raft::server::Part;
+use faultline_protocols::agree::raft::wire::{AppendEntries, Rpc};
 use raft::eraftpb::{Entry, HardState, Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, Raft, StateRole};

@@ -23,7 +23,6 @@ mod liveness;
 mod memory;
 pub mod model;
 mod outcome;
-#[doc(hidden)]
 pub mod parallel;
 mod path;
 mod search;

@@ -68,7 +68,6 @@ impl Setup {
     }
 
     /// Lists the assumptions that a good result for this setup depends on.
-    #[doc(hidden)]
     pub fn assumptions(&self) -> Vec<Text> {
         self.entry.assumptions(&self.settings)
     }

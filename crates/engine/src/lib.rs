@@ -9,9 +9,7 @@ pub mod experiments;
 pub mod explain;
 pub mod explore;
 pub mod figure;
-#[doc(hidden)]
 pub mod fix;
-#[doc(hidden)]
 pub mod judge;
 pub mod link;
 pub mod measure;
@@ -21,7 +19,6 @@ pub mod run;
 pub mod script;
 pub mod words;
 
-#[doc(hidden)]
 pub use replay::fault::RunFault;
 pub use replay::{Lapse, replay};
 pub use run::branch::{Branch, BranchId, By, Entry};

@@ -57,11 +57,9 @@ impl Action {
     pub const SAVING: u16 = u16::MAX;
 
     /// The number of the first [further command](crate::Protocol::further_commands).
-    #[doc(hidden)]
     pub const FIRST_FURTHER: u16 = 1 << 15;
 
     /// Returns the command's index among the further commands, or `None` if the action is not a further command.
-    #[doc(hidden)]
     pub fn further(self) -> Option<usize> {
         let Action::Command(nth) = self else { return None };
         nth.checked_sub(Action::FIRST_FURTHER).map(usize::from)

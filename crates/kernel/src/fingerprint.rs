@@ -23,7 +23,6 @@ impl Fingerprint {
     }
 
     /// Returns the fingerprint of `value` and the number of bytes that were hashed.
-    #[doc(hidden)]
     pub fn with_length<T: Hash + ?Sized>(value: &T) -> (Fingerprint, usize) {
         let mut encoding = Encoding { bytes: SPARE.take() };
         encoding.bytes.clear();

@@ -12,14 +12,12 @@ mod mid_step;
 pub mod network;
 pub mod node;
 pub mod outcome;
-#[doc(hidden)]
 pub mod phrase;
 pub mod protocol;
 mod rare;
 pub mod rng;
 pub mod services;
 mod size;
-#[doc(hidden)]
 pub mod sorted;
 pub mod text;
 pub mod time;
@@ -31,11 +29,9 @@ pub use network::{Delivery, Flight, InFlight, Link, Network};
 pub use node::{Clock, Disk, Life, Node, NodeId};
 pub use outcome::{Fate, Outcome, Sent};
 pub use protocol::{Context, Input, Protocol, Rule, TimerChange};
-#[doc(hidden)]
 pub use rare::Rare;
 pub use rng::{Rng, Seed};
 pub use size::Shared;
-#[doc(hidden)]
 pub use time::Deadline;
 pub use time::{Countdown, Dated, Jump, Offset, Rate, Span, Undated};
 pub use world::{NodeOf, World};

@@ -47,12 +47,10 @@ pub struct InFlight {
 impl InFlight {
     /// Returns a position that stands for every message of a link. Delaying it does not change the world, but tells the
     /// director (the scheduler) to slow down the link.
-    #[doc(hidden)]
     pub const fn every(from: NodeId, to: NodeId) -> InFlight {
         InFlight { from, to, nth: u16::MAX }
     }
 
-    #[doc(hidden)]
     pub const fn is_every(self) -> bool {
         self.nth == u16::MAX
     }

@@ -152,7 +152,6 @@ impl<D: Clone> Disk<D> {
     }
 
     /// Tells whether the disk contains dates, which must be counted down as time passes.
-    #[doc(hidden)]
     pub fn is_dated(&self) -> bool
     where
         D: Dated,
@@ -185,7 +184,6 @@ pub struct Node<M, D, T: Ord> {
 
 impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
     /// Counts down the node's timers and the dates on its disk, even if it is paused. `by` is in true time.
-    #[doc(hidden)]
     pub fn elapse(&mut self, by: Span) {
         let rate = self.rate;
         let drifts = self.drifts();
@@ -198,14 +196,12 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
     }
 
     /// Tells whether the disk stores a clock offset that changes over time, because the clock runs fast or slow.
-    #[doc(hidden)]
     pub fn drifts(&self) -> bool {
         self.rate != Rate::TRUE && self.disk.read().drifts()
     }
 
     /// Tells whether this node has the same memory and disk as `other`. The disks are not compared if clock drift keeps
     /// changing this node's disk.
-    #[doc(hidden)]
     pub fn has_same_memory_and_disk(&self, other: &Self) -> bool
     where
         M: PartialEq,
@@ -234,7 +230,6 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
     }
 
     /// Estimates the node's heap memory.
-    #[doc(hidden)]
     pub fn bytes(&self) -> usize
     where
         M: Shared,
@@ -248,7 +243,6 @@ impl<M, D: Clone + Dated, T: Ord> Node<M, D, T> {
         self.life.process().map_or(0, process) + self.disk.bytes()
     }
 
-    #[doc(hidden)]
     pub fn timers_mut(&mut self) -> impl Iterator<Item = &mut Countdown> {
         self.life
             .process_mut()

@@ -44,10 +44,8 @@ pub struct Outcome<P: Protocol> {
     pub events: Vec<P::Event>,
     /// The timers whose remaining time the handler read, in the order of reading. A read does not count if the handler
     /// had set the timer earlier in the same step.
-    #[doc(hidden)]
     pub read: Vec<P::Timer>,
     /// Whether the handler made a write durable after it had sent a message, so that [`Action::SAVING`] can strike.
-    #[doc(hidden)]
     pub saves_after_sending: bool,
 }
 
@@ -69,7 +67,6 @@ impl<P: Protocol> Outcome<P> {
     }
 
     /// Tells whether [`Action::SAVING`] has struck in this step.
-    #[doc(hidden)]
     pub fn crashed_saving(&self) -> bool {
         let planned = self.before.as_ref().and_then(|(_, node)| node.life.process()?.crashes_after);
         self.saves_after_sending && planned == Some(Action::SAVING)

@@ -41,7 +41,6 @@ impl Text {
 }
 
 /// Creates a phrase from an English template, a Chinese template and one value for each `{}`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! phrase {
     ($en:literal, $zh:literal $(, $value:expr)* $(,)?) => {

@@ -100,20 +100,17 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + Send + Sync + 'static {
 
     /// Lists the additional commands, which a user can give repeatedly. They are not part of the workload, so no search
     /// gives them, and they do not affect a world's state until one is given.
-    #[doc(hidden)]
     fn further_commands(&self) -> &[(NodeId, Self::Command)] {
         &[]
     }
 
     /// Tells whether a command of the workload can be repeated, as by a second click. A repetition counts as a further
     /// command.
-    #[doc(hidden)]
     fn may_repeat(&self, _nth: u16) -> bool {
         false
     }
 
     /// Returns how many commands a user may give in one run beyond the workload, including repeats.
-    #[doc(hidden)]
     fn most_further_commands(&self) -> usize {
         0
     }

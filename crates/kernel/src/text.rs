@@ -128,7 +128,6 @@ pub fn fill(sentence: &str, values: &[impl AsRef<str>]) -> String {
 /// Appends the text `before` a placeholder and its `value`, and returns what remains of the text `after` it.
 ///
 /// A Chinese template has spaces around a placeholder for a Latin name. They are dropped if the value is Chinese too.
-#[doc(hidden)]
 #[inline(never)]
 pub fn push_value<'t>(filled: &mut String, before: &str, value: &str, after: &'t str) -> &'t str {
     let joins =
@@ -139,7 +138,6 @@ pub fn push_value<'t>(filled: &mut String, before: &str, value: &str, after: &'t
 }
 
 /// Tells whether `letter` is a Chinese character. Punctuation is not.
-#[doc(hidden)]
 pub fn is_chinese(letter: char) -> bool {
     ('\u{4e00}'..='\u{9fff}').contains(&letter)
 }
@@ -150,7 +148,6 @@ pub fn labelled(lang: Lang, label: &str, value: &str) -> String {
 }
 
 /// Removes a byte order mark and ends every line with LF, so that it does not matter how a file was saved.
-#[doc(hidden)]
 pub fn with_plain_line_ends(text: &str) -> String {
     text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
 }

@@ -86,7 +86,6 @@ pub enum SpanError {
 
 impl SpanError {
     /// Returns the error message in both languages.
-    #[doc(hidden)]
     pub const fn text(self) -> Text {
         match self {
             SpanError::Shape => Text::new(
@@ -188,7 +187,6 @@ impl Countdown {
         Countdown(span.0 * 1_000)
     }
 
-    #[doc(hidden)]
     pub const fn as_ns(self) -> u64 {
         self.0
     }
@@ -246,7 +244,6 @@ impl Offset {
 /// The deadline counts down in true time until it has expired by the slowest clock that has seen it. From then on it
 /// counts as expired by every clock, so that the world stops changing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[doc(hidden)]
 pub struct Deadline {
     /// The remaining time by the slowest clock that has seen the deadline.
     pub left: Countdown,
@@ -324,7 +321,6 @@ impl Dated for u8 {}
 impl Dated for u32 {}
 
 /// A value without dates that a disk holds in an `Option` or a map. Other crates cannot implement [`Dated`] for those.
-#[doc(hidden)]
 pub trait Undated {}
 
 impl<T: Undated> Dated for Option<T> {}

@@ -8,9 +8,6 @@ use serde::{Deserialize, Serialize};
 use super::sheet::{Place, Sheet};
 use crate::json;
 
-#[allow(deprecated)]
-pub use super::compat::{Drawn, LEAVE, PAUSE, SAY, STOP, is_aside};
-
 /// A command that starts a job or controls the current job.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Command {
@@ -25,18 +22,10 @@ pub enum Command {
     Leave,
     /// Check the run's calls and answers against a model.
     History,
-    /// Vary the run's numbers.
-    WhatIf,
     /// List the experiments.
     Experiments,
     /// Measure the experiment of this name.
     Experiment(String),
-    /// Judge every protocol of the run's arena.
-    Table,
-    /// Explain why the law of this name broke.
-    Why(String),
-    /// Compare the run with another run.
-    Compare,
     /// Ask for the bounds of a search.
     Form(Goal),
     /// Search within the bounds of the form.
@@ -51,9 +40,6 @@ pub enum Command {
     Grid,
     /// The same, but the `never` queries decide alone.
     GridByRules,
-    /// A command that this version does not have.
-    #[serde(other)]
-    Unknown,
 }
 
 /// The result that the user wants from a search.
@@ -105,7 +91,6 @@ struct Envelope<A> {
     /// Whether static/lab.js has to load the Python interpreter first.
     needs_python: bool,
     /// Whether static/lab.js has to load the SQL parser first.
-    #[serde(default)]
     needs_sql: bool,
     ask: A,
 }
@@ -123,43 +108,27 @@ impl Ask {
     }
 }
 
+/// The answer to an [`Ask`], which is sent again as its job goes on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Answer {
+pub struct Report {
     pub number: u32,
     /// The run and step that the page should open immediately.
     pub visit: Option<Place>,
     /// The fewest faults that win a challenge.
     pub par: Option<u32>,
     pub sheet: Sheet,
-}
-
-impl Answer {
-    pub fn write(&self) -> String {
-        json::write(self)
-    }
-
-    pub fn read(text: &str) -> Option<Answer> {
-        json::read(text)
-    }
-}
-
-/// An [`Answer`] plus `is_done`, as the laboratory sends it. Adding that field to `Answer` would break its
-/// public API. Each of the two types can be read from the other's JSON.
-#[derive(Serialize, Deserialize)]
-#[doc(hidden)]
-pub struct Report {
-    pub number: u32,
-    pub visit: Option<Place>,
-    pub par: Option<u32>,
-    pub sheet: Sheet,
     /// Whether the job has ended or was stopped.
-    #[serde(default)]
     pub is_done: bool,
 }
 
 impl Report {
     pub(crate) fn write(&self) -> String {
         json::write(self)
+    }
+
+    #[cfg(test)]
+    pub(crate) fn read(text: &str) -> Option<Report> {
+        json::read(text)
     }
 }
 
@@ -173,7 +142,7 @@ mod tests {
         let ask = Ask {
             number: 3,
             lang: Lang::Zh,
-            command: Command::Why("an_order_is_charged_once".into()),
+            command: Command::Par("an_order_is_charged_once".into()),
             values: vec![("faults".into(), "2".into())],
             runs: vec![run.clone(), run],
         };
@@ -198,11 +167,11 @@ mod tests {
     fn what_is_answered_arrives() {
         let place = Place { run: 1, step: 30 };
         let sheet = crate::specimen::everything();
-        let answer = Answer { number: 4, visit: Some(place), par: Some(1), sheet };
+        let answer = Report { number: 4, visit: Some(place), par: Some(1), sheet, is_done: true };
         let text = answer.write();
-        assert_eq!(Answer::read(&text), Some(answer));
+        assert_eq!(Report::read(&text), Some(answer));
         for cut in (0..text.len()).filter(|at| text.is_char_boundary(*at)) {
-            assert_eq!(Answer::read(&text[..cut]), None, "cut at {cut}");
+            assert_eq!(Report::read(&text[..cut]), None, "cut at {cut}");
         }
     }
 }

@@ -13,10 +13,6 @@ use super::ask::Command;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, File, Item, Place, Sheet, Tone};
 
-#[allow(deprecated)]
-pub use super::compat::EXPERIMENT;
-
-#[doc(hidden)]
 pub const TITLE: Text = Text::new("Measured curves", "实测曲线");
 
 const COSTS: &str = "costs";

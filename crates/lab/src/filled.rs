@@ -1,8 +1,5 @@
 //! The values that the user has entered into the fields of sheets.
 
-#[allow(deprecated)]
-pub use super::compat::Drawing;
-
 /// Field names and values.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Filled(Vec<(String, String)>);

@@ -76,7 +76,7 @@ impl History {
             });
             let item = item.clone();
             let to = one.returned.map(moment);
-            lanes[at].bars.push(Bar { from: moment(one.invoked), to, item, ..Bar::default() });
+            lanes[at].bars.push(Bar { from: moment(one.invoked), to, item });
         }
         Block::Bars(moments.len() as u32, lanes)
     }

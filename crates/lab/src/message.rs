@@ -18,7 +18,7 @@ use crate::weak_spots::{SpotsAsk, SpotsReport};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Topic {
-    /// A job with a sheet. Its messages are part of the public API, and have no `topic` field.
+    /// A job with a sheet. Its messages have no `topic` field.
     #[default]
     Sheet,
     Fix,
@@ -70,13 +70,7 @@ pub(crate) enum ToWorker {
 impl ToWorker {
     pub(crate) fn read(text: &str) -> Option<ToWorker> {
         match Topic::of(text)? {
-            Topic::Sheet => {
-                let ask = Ask::read(text)?;
-                Some(match RunTextAsk::from_experiment(&ask) {
-                    Some(mermaid) => ToWorker::RunText(mermaid),
-                    None => ToWorker::Sheet(ask),
-                })
-            }
+            Topic::Sheet => Ask::read(text).map(ToWorker::Sheet),
             Topic::Fix | Topic::Fixes | Topic::Draft => json::read(text).map(ToWorker::Fix),
             Topic::Repair => json::read(text).map(ToWorker::Repair),
             Topic::Tracks => json::read(text).map(ToWorker::Tracks),
@@ -91,6 +85,9 @@ impl ToWorker {
     }
 }
 
+/// The answer to a request that the worker cannot read, because the page is of another version.
+pub const OUTDATED: &str = r#"{"topic":"outdated"}"#;
+
 pub enum FromWorker {
     Sheet(Report),
     Fix(FixReport),
@@ -104,7 +101,7 @@ pub enum FromWorker {
 }
 
 impl FromWorker {
-    /// Parses a report. Returns `None` if it is unreadable, as when it comes from another version.
+    /// Parses a report. Returns `None` if it is unreadable, which means that page and worker are of different versions.
     pub fn read(text: &str) -> Option<FromWorker> {
         match Topic::of(text)? {
             Topic::Sheet => json::read(text).map(FromWorker::Sheet),

@@ -7,7 +7,7 @@ use faultline_pictures::explanation::Explanation;
 use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
-use crate::ask::{Ask, Command, Shown};
+use crate::ask::Shown;
 use crate::fix::Declarations;
 use crate::json;
 use crate::message::Topic;
@@ -79,12 +79,6 @@ impl RunTextAsk {
             taken_titles,
             ..RunTextAsk::advice(Lang::En, run, law)
         }
-    }
-
-    /// Converts the request of an older page, which asks for an experiment named `mermaid`.
-    pub(crate) fn from_experiment(ask: &Ask) -> Option<RunTextAsk> {
-        matches!(&ask.command, Command::Experiment(name) if name == "mermaid")
-            .then(|| RunTextAsk::mermaid(ask.lang, ask.runs.first().cloned().unwrap_or_default()))
     }
 
     pub fn write(&self) -> String {

@@ -1,11 +1,10 @@
-//! The sheet on which a job shows its progress and its result. `page::view::sheet` draws it.
+//! The sheet on which a job shows its progress and its result. The page draws it.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
 use super::ask::Command;
-use super::shape::Canvas;
 
 /// A step of a run. The request's runs are numbered first, then the sheet's runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -63,12 +62,6 @@ pub struct Item {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Row {
-    pub cells: [Item; 2],
-    pub differs: bool,
-}
-
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
     pub head: Item,
     pub cells: Vec<Item>,
@@ -81,8 +74,6 @@ pub struct Bar {
     pub from: u32,
     /// The moment at which the bar ends, or `None` if it never ends.
     pub to: Option<u32>,
-    /// The percentage by which the bar is lower than full height.
-    pub lower: u32,
     pub item: Item,
 }
 
@@ -101,8 +92,6 @@ pub enum Kind {
     Check,
     /// A choice among values, each with its label.
     Choice(Vec<(String, String)>),
-    /// A slider under a track of bars.
-    Slider { least: u64, most: u64, step: u64 },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -119,6 +108,8 @@ pub struct Field {
 pub struct Button {
     pub label: String,
     pub command: Command,
+    /// The name of a law. If it is given, the button opens the page's own Why? and sends no command.
+    pub explains: Option<String>,
     /// The number of the run that the request is about.
     pub run: u32,
     /// Whether this is the main button, which also submits the fields.
@@ -126,7 +117,6 @@ pub struct Button {
 }
 
 /// The MIME type of a [`File`] that the page offers to copy rather than save.
-#[doc(hidden)]
 pub const MARKDOWN: &str = "text/markdown";
 
 /// A file that can be saved.
@@ -144,14 +134,10 @@ pub enum Block {
     Heading(String),
     Text(Item),
     List(Vec<Item>),
-    /// Two runs side by side, with their names.
-    Rows([String; 2], Vec<Row>),
     /// Column heads and rows.
     Table(Vec<String>, Vec<Line>),
     /// The number of moments, and the lanes.
     Bars(u32, Vec<Lane>),
-    /// A picture of a run, in several widths.
-    Picture(Vec<Canvas>),
     Field(Field),
     Buttons(Vec<Button>),
     /// A [`Drawing`](faultline_engine::figure::Drawing), which is SVG already, or other markup whose texts are escaped.
@@ -160,7 +146,6 @@ pub enum Block {
 }
 
 impl Block {
-    #[doc(hidden)]
     pub fn field_name(&self) -> Option<&str> {
         if let Block::Field(field) = self { Some(&field.name) } else { None }
     }
@@ -179,16 +164,6 @@ pub struct Sheet {
 impl Sheet {
     pub fn new(title: impl Into<String>) -> Sheet {
         Sheet { title: title.into(), ..Sheet::default() }
-    }
-
-    /// Returns the steps that the sheet's lists link to.
-    #[doc(hidden)]
-    pub fn listed_places(&self) -> impl Iterator<Item = Place> {
-        let items = self.blocks.iter().flat_map(|block| match block {
-            Block::List(items) => items.as_slice(),
-            _ => &[],
-        });
-        items.filter_map(|item| item.place)
     }
 
     #[must_use]

@@ -1,7 +1,6 @@
 //! A sample sheet for testing code that sends or draws sheets.
 
 use crate::Command;
-use crate::compat::shape::Canvas;
 use crate::sheet::*;
 
 fn item_of(place: Option<Place>) -> Item {
@@ -18,8 +17,7 @@ pub fn everything() -> Sheet {
         tone: Tone::Bad,
         place,
     };
-    let row = Row { cells: [item.clone(), Item::default()], differs: true };
-    let bar = Bar { from: 1, lower: 25, item: item.clone(), ..Bar::default() };
+    let bar = Bar { from: 1, item: item.clone(), ..Bar::default() };
     let ended = Bar { to: Some(3), ..bar.clone() };
     let field = |name: &str, kind| Field {
         name: name.into(),
@@ -28,19 +26,23 @@ pub fn everything() -> Sheet {
         value: "1".into(),
     };
     let choice = Kind::Choice(vec![("a".into(), "A".into()), ("b".into(), "B".into())]);
-    let button = Button { label: "Go".into(), command: Command::History, run: 2, primary: true };
+    let button = Button {
+        label: "Go".into(),
+        command: Command::History,
+        explains: None,
+        run: 2,
+        primary: true,
+    };
     let mut sheet = Sheet::new("All of it")
         .with(Block::Heading("One".into()))
         .saying(Tone::Quiet, "An aside.")
         .with(Block::List(vec![item]))
-        .with(Block::Rows(["left".into(), "right".into()], vec![row]))
         .with(Block::Table(
             vec!["一".into()],
             vec![Line { head: Item::default(), cells: vec![item_of(place)] }],
         ))
         .with(Block::Bars(4, vec![Lane { name: "worker-a".into(), bars: vec![bar, ended] }]))
         .asking([field("k", Kind::Number(3)), field("crash", Kind::Check), field("with", choice)])
-        .with(Block::Picture(vec![Canvas::default()]))
         .with(Block::Buttons(vec![button, Button::default()]))
         .with(Block::Figure("<svg></svg>".into()))
         .with(Block::Files(vec![File::default()]));

@@ -35,7 +35,6 @@ impl LessonState {
     }
 
     /// Notes which questions the lesson has gained since a bookmark's answers.
-    #[doc(hidden)]
     pub fn mark_new_questions(&mut self, bookmark: &Bookmark) {
         let lesson = self.lesson();
         if bookmark.answers.is_empty() || lesson.is_own() || self.review.is_some() {
@@ -50,19 +49,16 @@ impl LessonState {
     }
 
     /// Tells whether this page's question is new to a learner who has answered others.
-    #[doc(hidden)]
     pub fn asks_new_question(&self) -> bool {
         self.questions().any(|(page, question)| page == self.at && self.is_new(page, question))
     }
 
-    #[doc(hidden)]
     pub fn has_retired_answers(&self) -> bool {
         !self.changes.retired.is_empty()
     }
 
     /// Tells whether to show the notice about retired answers.
     /// It appears only on the part at which the lesson was reopened.
-    #[doc(hidden)]
     pub fn tells_of_retired_answers(&self) -> bool {
         self.has_retired_answers() && self.number() == self.changes.opened_at
     }

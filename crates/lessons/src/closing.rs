@@ -21,7 +21,6 @@ pub struct Closing {
 
 impl Lesson {
     /// Reads the lesson's closing challenge. Each call parses its script.
-    #[doc(hidden)]
     pub fn closing(&self) -> Option<Closing> {
         let title = format!("title {}\n", self.id);
         let solution =

@@ -11,44 +11,33 @@
 //! [`scripts`] has the files. `listings` reads the code that the page shows for each role, and finds the line that each
 //! machine is on.
 
-#[doc(hidden)]
 pub mod break_it;
 #[cfg(test)]
 mod caption_tests;
 mod changes;
-#[doc(hidden)]
 pub mod chapters;
 mod choices;
 mod closing;
-mod compat;
 mod cover;
-#[doc(hidden)]
 pub mod drafts;
 mod duration;
-#[doc(hidden)]
 pub mod exercise;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod fix_tests;
-#[doc(hidden)]
 pub mod levels;
-#[doc(hidden)]
 pub mod listings;
-#[doc(hidden)]
 pub mod mistakes;
 mod names;
 #[cfg(test)]
 mod number_tests;
 mod outcome;
 mod outline;
-#[doc(hidden)]
 pub mod own;
 pub mod plan;
 mod predictions;
 mod questions;
-#[doc(hidden)]
 pub mod reading_paths;
 mod rehearsal;
-#[doc(hidden)]
 pub mod released;
 pub mod scripts;
 mod state;
@@ -56,26 +45,17 @@ mod summary;
 mod terms;
 #[cfg(test)]
 mod tests;
-#[doc(hidden)]
 pub mod text;
 
-#[doc(hidden)]
 pub use closing::Closing;
-#[allow(deprecated, reason = "their released paths")]
-pub use compat::{after, next, walk};
-#[doc(hidden)]
 pub use names::Bookmark;
 pub use outcome::Outcome;
 pub use outline::Outlined;
-#[doc(hidden)]
 pub use predictions::Responses;
 pub use predictions::{Revealed, Votes};
-#[doc(hidden)]
 pub use state::FIX_IT;
-#[doc(hidden)]
 pub use state::review::{Review, ReviewTask};
 pub use state::{Asked, LessonState};
-#[doc(hidden)]
 pub use state::{FaultGoal, GoalHint, GoalRecord, GoalTry, Interlude, LeaseSlider, TryReport};
 
 use std::borrow::Cow;
@@ -114,13 +94,11 @@ const RECIPES: [&str; 8] = [
 ];
 
 /// Lists the lessons, and then the recipes.
-#[doc(hidden)]
 pub fn with_recipes() -> impl Iterator<Item = &'static Arc<Lesson>> {
     LESSONS.iter().chain(AS_PUBLISHED.iter())
 }
 
 /// Lists the lessons and recipes that show a mistake and its cure.
-#[doc(hidden)]
 pub fn with_cures() -> impl Iterator<Item = &'static Arc<Lesson>> {
     with_recipes().filter(|lesson| !lesson.is_introduction())
 }
@@ -183,7 +161,6 @@ impl Lesson {
     }
 
     /// Returns the papers and manuals that the script's comment `# Sources: …` names.
-    #[doc(hidden)]
     pub fn sources(&self) -> Option<String> {
         let lines = self.source.lines().skip_while(|line| !line.starts_with("# Source"));
         let comment: Vec<_> = lines.map_while(|line| line.strip_prefix("# ")).collect();
@@ -191,14 +168,12 @@ impl Lesson {
     }
 
     /// Tells whether the lesson shows how something works: it has `then run` in place of a cure.
-    #[doc(hidden)]
     pub fn is_introduction(&self) -> bool {
         let task = &self.script.task;
         task.cure.is_none() && task.parts.last().is_some_and(|part| part.cured)
     }
 
     /// Returns the runs after the first: the cured run, or each `then run`. A call may parse the source.
-    #[doc(hidden)]
     pub fn later_runs(&self) -> Vec<Script> {
         match self.script.cured() {
             Some(cured) => vec![cured],
@@ -209,20 +184,17 @@ impl Lesson {
     }
 
     /// Returns the setup that the lesson is about: its first run's, or for an introduction its last run's.
-    #[doc(hidden)]
     pub fn subject(&self) -> Setup {
         let last = self.is_introduction().then(|| self.later_runs().pop()).flatten();
         last.map_or_else(|| self.script.setup.clone(), |run| run.setup)
     }
 
     /// Tells whether the lesson opens with its damage. This requires a teaser, which explains the damage.
-    #[doc(hidden)]
     pub fn has_cover(&self) -> bool {
         !self.script.task.teaser.is_empty() && !self.is_introduction()
     }
 
     /// Reads the lesson's Fix it. Each call parses the source, so keep the result.
-    #[doc(hidden)]
     pub fn fix_it(&self) -> Option<FixIt> {
         FixableScript::parse(&self.source).ok()?.fix_it
     }

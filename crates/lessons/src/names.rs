@@ -25,14 +25,12 @@ impl Lesson {
     }
 
     /// Returns the name of part `number`, from 1. Number 0 is the cover, whose name is empty.
-    #[doc(hidden)]
     pub fn part_name(&self, number: usize) -> String {
         let Some(at) = number.checked_sub(1) else { return String::new() };
         self.names().into_iter().nth(at).map_or_else(|| number.to_string(), |names| names.part)
     }
 
     /// Finds the number of a part. A number in place of the name counts as in [`Lesson::released_part`].
-    #[doc(hidden)]
     pub fn part_named(&self, name: &str) -> Option<usize> {
         let name = name.split_once('/').map_or(name, |(part, _)| part);
         match name.parse() {
@@ -49,7 +47,6 @@ impl Lesson {
     }
 
     /// Converts a part's number from before parts had names to its current number.
-    #[doc(hidden)]
     pub fn released_part(&self, number: usize) -> usize {
         released::part(self.id, number).and_then(|name| self.part_named(name)).unwrap_or(number)
     }
@@ -58,13 +55,11 @@ impl Lesson {
 impl LessonState {
     /// Returns the id of the question on `page`, from 1.
     /// It is unique across lessons, and a class's votes are stored under it.
-    #[doc(hidden)]
     pub fn question_id(&self, page: usize) -> Option<String> {
         Some(self.vote_id(&self.names.get(page.checked_sub(1)?)?.question))
     }
 
     /// Returns the id of a class's vote: `name`, prefixed with the lesson's name.
-    #[doc(hidden)]
     pub fn vote_id(&self, name: &str) -> String {
         let lesson = self.lesson();
         format!("{}/{name}", if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id })
@@ -80,7 +75,6 @@ impl LessonState {
     }
 
     /// Returns the name of the part that is shown, without reading the script again.
-    #[doc(hidden)]
     pub fn part_name(&self) -> String {
         if self.is_at_fix() {
             return FIX_IT.into();
@@ -91,7 +85,6 @@ impl LessonState {
         self.interlude().map(|screen| format!("{part}/{}", screen.name())).unwrap_or(part)
     }
 
-    #[doc(hidden)]
     pub fn bookmark(&self) -> Bookmark {
         let answers = self.names.iter().enumerate().filter_map(|(page, names)| {
             let choice = self.pages[page].predicted?;
@@ -109,7 +102,6 @@ impl LessonState {
     }
 
     /// Opens the bookmark's part and restores its answers. An answer whose question or choice is gone is retired.
-    #[doc(hidden)]
     pub fn open_at(&mut self, bookmark: &Bookmark) {
         self.changes = Changes::default();
         self.mark_new_questions(bookmark);

@@ -31,7 +31,6 @@ pub struct Outcome {
 
 impl Outcome {
     /// Summarises how a run has ended. `timeline` must be at its end.
-    #[doc(hidden)]
     pub fn of(lang: Lang, script: &Script, timeline: &Timeline) -> Outcome {
         let books = timeline.world().books();
         let messages = timeline.index().messages().len();
@@ -56,7 +55,6 @@ impl LessonState {
     }
 
     /// Tells whether this is the last part of a lesson with a cure. In a review, the cure is still to be chosen.
-    #[doc(hidden)]
     pub fn is_cured_at_end(&self) -> bool {
         let has_cure = self.lesson().script.task.cure.is_some();
         has_cure
@@ -78,7 +76,6 @@ impl LessonState {
     }
 
     /// Tells whether this is the last part, and has runs to compare. An introduction needs a first run that breaks.
-    #[doc(hidden)]
     pub fn is_at_ending(&self) -> bool {
         let has_problem = self.lesson().is_introduction()
             && self.number() == self.count()
@@ -88,7 +85,6 @@ impl LessonState {
     }
 
     /// Tells whether the ending's second run has faults, and lacks none of the first run's.
-    #[doc(hidden)]
     pub fn ends_under_faults(&self) -> bool {
         self.omissions(Lang::En).is_empty()
             && self.rehearsals.last().is_some_and(|run| {
@@ -101,7 +97,6 @@ impl LessonState {
     }
 
     /// Describes the first run's steps that the cured run omits, each with its line in the script.
-    #[doc(hidden)]
     pub fn omissions(&self, lang: Lang) -> Vec<(u32, String)> {
         let (script, first) = (&self.lesson().script, self.rehearsals[0].timeline());
         let all =
@@ -115,7 +110,6 @@ impl LessonState {
     }
 
     /// Describes, for each outcome of [`LessonState::before_and_after`], the first thing that its run lacks.
-    #[doc(hidden)]
     pub fn ending_omissions(&self, lang: Lang) -> Vec<Option<String>> {
         if let Some(fixed) = self.own_fix_run() {
             return vec![None, narrate::missing_faults(lang, self.unfixed_run(), fixed)];
@@ -130,7 +124,6 @@ impl LessonState {
     }
 
     /// Lists, at the ending, the outcome of the mistake and then of each cure. The learner's own fix is the first cure.
-    #[doc(hidden)]
     pub fn before_and_after(&self, lang: Lang) -> Option<Vec<Outcome>> {
         if !self.is_at_ending() {
             return None;
@@ -155,7 +148,6 @@ impl LessonState {
 
     /// Returns the ending's two runs, positioned at the damage and at the story's last stop.
     /// A run whose books still change after that step is positioned at its end.
-    #[doc(hidden)]
     pub fn ending_stills(&self) -> [Timeline; 2] {
         let [first, last] = self.compared_runs();
         let [mut before, mut after] =
@@ -176,7 +168,6 @@ impl LessonState {
     }
 
     /// Plays the lesson's other cures, except the learner's own, and returns how they end.
-    #[doc(hidden)]
     pub fn other_outcomes(&self, lang: Lang) -> Vec<Outcome> {
         let own = self.working_fix.as_ref().and_then(|name| self.offered_fix(name));
         let outcome = |script: Script| {

@@ -22,7 +22,6 @@ impl LessonState {
     }
 
     /// Returns, for each part, the headline of its run at that step and whether a law is broken.
-    #[doc(hidden)]
     pub fn headlines(&self, lang: Lang) -> Vec<(String, bool)> {
         let mut runs: Vec<_> =
             self.rehearsals.iter().map(|rehearsal| rehearsal.timeline().clone()).collect();
@@ -40,7 +39,6 @@ impl LessonState {
 
     /// Lists the settings that avoid a mistake, if the first run breaks no law.
     /// Returns `None` for an introduction or text slides, which need not break a law.
-    #[doc(hidden)]
     pub fn cures_in_the_way(&self) -> Option<Vec<Setting>> {
         let run = self.rehearsals[0].timeline();
         let is_healthy = self.lesson().is_introduction() || self.lesson().is_text();

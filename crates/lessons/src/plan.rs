@@ -14,11 +14,13 @@ pub struct Plan {
     pub lessons: Vec<&'static str>,
     /// The minutes per lesson. 0 gives each lesson the time that its screens, questions and fixes need.
     pub minutes: usize,
+    /// The title that the trainer has typed; may be empty.
+    pub title: String,
 }
 
 impl Default for Plan {
     fn default() -> Plan {
-        Plan { lessons: Vec::new(), minutes: 15 }
+        Plan { lessons: Vec::new(), minutes: 15, title: String::new() }
     }
 }
 
@@ -31,14 +33,12 @@ const AT_ONCE: usize = 3;
 const HALF_A_DAY: usize = 210;
 
 /// The [`Plan::minutes`] of a course whose lessons each take their own time.
-#[doc(hidden)]
 pub const AS_NEEDED: usize = 0;
 
 /// The minutes for the title, and for the phones to join.
 const WELCOME: usize = 4;
 
 /// A row of a course's timetable.
-#[doc(hidden)]
 pub struct Row {
     /// The start, in minutes since the beginning of the course.
     pub begins: usize,
@@ -50,7 +50,6 @@ pub struct Row {
 
 /// A part of a course that is not a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Slide {
     Exercise(Exercise),
     Break,
@@ -162,7 +161,7 @@ impl Plan {
         if lessons.len() == self.lessons.len() {
             lessons.push(id);
         }
-        Plan { lessons, ..*self }
+        Plan { lessons, ..self.clone() }
     }
 
     /// Returns a copy in which the lesson at index `at` comes one place earlier.
@@ -171,7 +170,7 @@ impl Plan {
         if (1..lessons.len()).contains(&at) {
             lessons.swap(at - 1, at);
         }
-        Plan { lessons, ..*self }
+        Plan { lessons, ..self.clone() }
     }
 
     /// Returns the URL fragment that opens the course.
@@ -196,18 +195,15 @@ impl Plan {
         find(self.lessons.get(self.number(lesson)?)?)
     }
 
-    #[doc(hidden)]
     pub fn is_link(fragment: &str) -> bool {
         fragment.starts_with(PREFIX)
     }
 
-    #[doc(hidden)]
     pub fn own_lessons(&self) -> impl Iterator<Item = &'static Arc<Lesson>> {
         self.lessons.iter().filter_map(|id| find(id)).filter(|it| it.is_own())
     }
 
     /// Lists the lessons that end with advice for one's own system.
-    #[doc(hidden)]
     pub fn advising(&self) -> impl Iterator<Item = &'static Arc<Lesson>> {
         self.lessons
             .iter()
@@ -215,7 +211,6 @@ impl Plan {
             .filter(|lesson| !lesson.is_introduction() && !lesson.is_text())
     }
 
-    #[doc(hidden)]
     pub fn slides_after(&self, lesson: &Lesson) -> Vec<Slide> {
         self.number(lesson).map_or(Vec::new(), |number| self.slides_after_nth(number))
     }
@@ -259,14 +254,12 @@ impl Plan {
         }
     }
 
-    #[doc(hidden)]
     pub fn slide_text(&self, slide: Slide, lang: Lang) -> String {
         let text = slide.text().say(lang).replace("{}", &self.slide_minutes(slide).to_string());
         let Slide::Exercise(exercise) = slide else { return text };
         [text, exercise.instruction(lang)].join("\n")
     }
 
-    #[doc(hidden)]
     pub fn slide_minutes(&self, slide: Slide) -> usize {
         match slide {
             Slide::Exercise(exercise) => exercise.kind.minutes(),
@@ -291,7 +284,6 @@ impl Plan {
     }
 
     /// Lists the rows of the timetable. Minutes that a trainer has set for each lesson include the welcome.
-    #[doc(hidden)]
     pub fn timetable(&self, lang: Lang) -> Vec<Row> {
         let (mut rows, mut now) = (Vec::new(), 0);
         let mut add = |takes: usize, title: &str, lesson: Option<usize>, slide: Option<Slide>| {
@@ -325,7 +317,7 @@ mod tests {
     #[test]
     fn a_course_comes_back_from_its_link() {
         for (_, lessons, minutes) in &BUILT_IN {
-            let plan = Plan { lessons: lessons.to_vec(), minutes: *minutes };
+            let plan = Plan { lessons: lessons.to_vec(), minutes: *minutes, ..Plan::default() };
             let linked = Plan::linked(&plan.link()).expect("a course");
             assert_eq!(linked.lessons, plan.lessons, "every lesson exists");
         }
@@ -337,7 +329,7 @@ mod tests {
     }
 
     fn built_in(nth: usize) -> Plan {
-        Plan { lessons: BUILT_IN[nth].1.to_vec(), minutes: BUILT_IN[nth].2 }
+        Plan { lessons: BUILT_IN[nth].1.to_vec(), minutes: BUILT_IN[nth].2, ..Plan::default() }
     }
 
     /// Lists the minutes at which the rows with this title begin.
@@ -400,7 +392,7 @@ mod tests {
     fn slides_of_text_take_their_own_time_and_bring_no_break_forward() {
         let slide = own::adopt(&text::script("Who we are", "The payments team.")).unwrap().id;
         let lessons = vec![slide, "the-herd", "double-spend", "shipped-twice", "slow-is-not-dead"];
-        assert_eq!(times(&Plan { lessons, minutes: 15 }, "Break"), [46]);
+        assert_eq!(times(&Plan { lessons, minutes: 15, ..Plan::default() }, "Break"), [46]);
     }
 
     #[test]

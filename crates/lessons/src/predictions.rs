@@ -31,12 +31,10 @@ pub struct Votes {
 pub struct Responses(Vec<(Option<usize>, [Vec<u32>; 2])>);
 
 impl LessonState {
-    #[doc(hidden)]
     pub fn responses(&self) -> Responses {
         Responses(self.pages.iter().map(|page| (page.predicted, page.votes.clone())).collect())
     }
 
-    #[doc(hidden)]
     pub fn restore_responses(&mut self, responses: &Responses) {
         for (page, (predicted, votes)) in self.pages.iter_mut().zip(&responses.0) {
             page.predicted = *predicted;
@@ -84,7 +82,6 @@ impl LessonState {
         self.votes_at(self.at)
     }
 
-    #[doc(hidden)]
     pub fn votes_at(&self, page: usize) -> Vec<u32> {
         let [hands, phones] = &self.pages[page].votes;
         let of = |counts: &[u32], choice| counts.get(choice).copied().unwrap_or_default();
@@ -97,7 +94,6 @@ impl LessonState {
     }
 
     /// Lists the indices of the right choices, as they are offered. A poll has no right choice.
-    #[doc(hidden)]
     pub fn right_choices(&self, page: usize) -> Vec<usize> {
         let order = self.order(page);
         (0..order.len()).filter(|place| self.is_right(page, order[*place])).collect()
@@ -153,7 +149,6 @@ impl LessonState {
     }
 
     /// Returns the reason for the answer to this page's question, for the speaker.
-    #[doc(hidden)]
     pub fn foretold_reason(&self, lang: Lang) -> String {
         self.why(self.at, lang).unwrap_or_default()
     }

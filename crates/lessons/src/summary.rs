@@ -14,13 +14,11 @@ pub struct Summary {
 
 impl Lesson {
     /// Returns the projector's sentence for the last part.
-    #[doc(hidden)]
     pub fn advice(&self, lang: Lang) -> &str {
         self.script.task.parts.last().map_or("", |part| slide(part, lang))
     }
 
     /// Summarises the lesson: the slides of the mistake and of the cure, one per line, and the last part in full.
-    #[doc(hidden)]
     pub fn summary(&self, lang: Lang) -> Summary {
         let (last, parts) = self.script.task.parts.split_last().unzip();
         let summarise = |cured| {

@@ -36,7 +36,6 @@ fn is_text(script: &Script) -> bool {
 
 impl Lesson {
     /// Tells whether the lesson has only slides of text.
-    #[doc(hidden)]
     pub fn is_text(&self) -> bool {
         self.is_own() && is_text(&self.script)
     }

@@ -4,11 +4,8 @@
 //! the same records and one playhead, and neither knows a protocol. The page turns them into SVG.
 
 mod breaches;
-#[doc(hidden)]
 pub mod explanation;
 mod faults;
-#[doc(hidden)]
 pub mod key_moments;
 pub mod scene;
-#[doc(hidden)]
 pub mod stage;

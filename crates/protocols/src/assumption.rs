@@ -17,7 +17,6 @@ pub(super) struct Assumption {
 
 impl Entry {
     /// Lists what the protocol assumes with these settings, in whole sentences.
-    #[doc(hidden)]
     pub fn assumptions(&self, settings: &Settings) -> Vec<Text> {
         let is_set = |wanted: &&str| settings.iter().any(|setting| setting.to_string() == *wanted);
         let all = self.descriptor().assumptions.iter();

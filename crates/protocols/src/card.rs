@@ -42,19 +42,16 @@ impl Machine {
     }
 
     /// Tells whether the machine only sends requests or observes, and takes no part in the protocol.
-    #[doc(hidden)]
     pub fn is_outside(self) -> bool {
         matches!(self, Machine::Phone | Machine::Shop | Machine::Watcher)
     }
 
     /// Tells whether the machine keeps data for others, and answers their requests.
-    #[doc(hidden)]
     pub fn is_store(self) -> bool {
         matches!(self, Machine::Bank | Machine::Database | Machine::Server | Machine::Cache)
     }
 
     /// Tells whether machines of this kind compete with each other, so that each gets its own colour.
-    #[doc(hidden)]
     pub fn competes(self) -> bool {
         matches!(self, Machine::Worker | Machine::Coordinator | Machine::Replica)
     }
@@ -63,37 +60,26 @@ impl Machine {
 /// The content of a node's card at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Card {
-    #[doc(hidden)]
     pub role: Option<Phrase>,
-    #[doc(hidden)]
     pub status: Option<Phrase>,
-    #[doc(hidden)]
     pub vacant: Option<Text>,
-    #[doc(hidden)]
     pub shows_claims: bool,
     /// The labels of the run's most important amounts and locks, which are drawn large.
-    #[doc(hidden)]
     pub large: Vec<Phrase>,
     /// The file, znode or key to draw for the node's lock, instead of a padlock.
-    #[doc(hidden)]
     pub lock_record: Option<LockRecord>,
     /// The proposals that the node supports, or `None` if it is not a voter. There are at most two, such as one for
     /// each phase, in order. The stage outlines majorities.
-    #[doc(hidden)]
     pub backs: Option<Vec<Backing>>,
-    #[doc(hidden)]
     pub memory: Vec<Item>,
-    #[doc(hidden)]
     pub disk: Vec<Item>,
     /// The states that the timeline draws, at most one for each lane.
-    #[doc(hidden)]
     pub bars: Vec<StateBar>,
 }
 
 /// A state that matters to a run's outcome but is not a claim, such as a version or a snapshot. The timeline draws one
 /// bar for as long as the state is unchanged, beside the lane's claims and instead of its bookings.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct StateBar {
     /// The node on whose lane the bar is drawn. `None` for the card's own node.
     pub lane: Option<NodeId>,
@@ -127,7 +113,6 @@ impl Card {
 
     /// Adds a [`StateBar`] on the node's own lane.
     #[must_use]
-    #[doc(hidden)]
     #[inline(never)]
     pub fn bar(mut self, stamp: Stamp, full: Phrase, short: Phrase) -> Card {
         self.bars.push(StateBar { lane: None, stamp, texts: [full, short] });
@@ -141,7 +126,6 @@ impl Card {
     }
 
     /// Returns the node's progress in its SQL transaction, if the card shows that.
-    #[doc(hidden)]
     pub fn code(&self) -> Option<&Code> {
         if let Some(Item::Code(code)) = self.memory.last() { Some(code) } else { None }
     }
@@ -190,21 +174,16 @@ pub enum Item {
     Fact(Phrase, Phrase),
     /// Empty space for a slip that may appear later, so that the card's size does not reveal the outcome.
     Space,
-    #[doc(hidden)]
     Plan(Vec<PlanStep>),
     /// A page in a browser. The slip's label is the page's title, and the slip's value is the text of its button.
-    #[doc(hidden)]
     Page(Slip),
     /// A group of people: what they are doing, and how many they are.
-    #[doc(hidden)]
     Crowd(Phrase, usize),
-    #[doc(hidden)]
     Ring(HashRing),
 }
 
 impl Item {
     /// Returns the owner of an amount, or the name of a lock.
-    #[doc(hidden)]
     pub fn label(&self) -> Option<&Phrase> {
         match self {
             Item::Amount(label, _) => Some(label),
@@ -242,7 +221,6 @@ pub struct LockState {
 
 /// The file, znode or key that a lock consists of.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct LockRecord {
     pub kind: RecordKind,
     pub name: String,
@@ -251,7 +229,6 @@ pub struct LockRecord {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum RecordKind {
     /// A lock file, which can become stale.
     File,
@@ -263,7 +240,6 @@ pub enum RecordKind {
 
 /// A voter's support for another node's proposal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct Backing {
     /// A short description of the vote, such as `accepted 1a`.
     pub label: Phrase,
@@ -272,7 +248,6 @@ pub struct Backing {
 
 /// A step of a saga's plan. The action and the compensation each have a name, and a stamp once they have started.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct PlanStep {
     pub action: (Phrase, Option<Stamp>),
     pub compensation: (Phrase, Option<Stamp>),
@@ -281,19 +256,13 @@ pub struct PlanStep {
 /// A one-line record on a card, such as a table row, a booking or a logged decision.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slip {
-    #[doc(hidden)]
     pub label: Phrase,
-    #[doc(hidden)]
     pub value: Phrase,
-    #[doc(hidden)]
     pub stamp: Stamp,
-    #[doc(hidden)]
     pub by: Option<NodeId>,
     pub(crate) payment: Option<PaymentId>,
-    #[doc(hidden)]
     pub left: Option<Span>,
     /// Whether `left` is unaffected by jumps of this node's clock, because other nodes' clocks decide the expiry.
-    #[doc(hidden)]
     pub ignores_jumps: bool,
 }
 
@@ -375,15 +344,12 @@ pub struct Tally {
 /// A node's progress in an SQL transaction. The stage adds the values that the node has read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Code {
-    #[doc(hidden)]
     pub progress: Progress,
     /// The statement that runs next or is waiting for its result, with its values.
-    #[doc(hidden)]
     pub sql: String,
 }
 
 impl Code {
-    #[doc(hidden)]
     pub fn keyword(&self) -> Option<&'static str> {
         if let Progress::Before(keyword) | Progress::Sent(keyword) = self.progress {
             Some(keyword)
@@ -394,7 +360,6 @@ impl Code {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Progress {
     /// The keyword of the next statement, which a scheduler may run.
     Before(&'static str),
@@ -409,16 +374,12 @@ pub enum Progress {
 /// A table of a database.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    #[doc(hidden)]
     pub name: String,
-    #[doc(hidden)]
     pub columns: Vec<String>,
-    #[doc(hidden)]
     pub rows: Vec<TableRow>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct TableRow {
     pub cells: Vec<String>,
     /// The node that wrote or sees this version of the row, with a label. `None` for the committed version.

@@ -132,7 +132,6 @@ impl Descriptor {
 
 impl Entry {
     /// Returns the protocol's descriptor, or an empty one for another crate's protocol.
-    #[doc(hidden)]
     pub fn descriptor(&self) -> &'static Descriptor {
         DESCRIPTORS
             .iter()
@@ -143,7 +142,6 @@ impl Entry {
     }
 
     /// Returns the text of a built-in protocol's `.story` file. `docs/writing-a-protocol.md` has the format.
-    #[doc(hidden)]
     pub fn story(&self) -> Option<&'static str> {
         let first_line = format!("run {}/{}\n", self.arena.id, self.id);
         stories().find(|story| story.starts_with(&first_line))
@@ -159,7 +157,6 @@ const MADE_UP_FOR: [(&str, &str); 1] = [("fencing off", "key per-order")];
 
 impl Settings {
     /// Finds the setting that makes a mistake harmless.
-    #[doc(hidden)]
     pub fn making_up_for(&self, mistake: Setting) -> Option<Setting> {
         self.iter().find(|other| MADE_UP_FOR.contains(&(&mistake.to_string(), &other.to_string())))
     }

@@ -31,7 +31,6 @@ impl Fault {
     ];
 
     /// Tells whether the fault hits a node, rather than a link or a message.
-    #[doc(hidden)]
     pub const fn is_of_a_node(self) -> bool {
         matches!(self, Fault::Crash | Fault::Pause | Fault::Jump | Fault::Skew)
     }

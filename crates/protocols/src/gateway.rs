@@ -12,7 +12,6 @@ use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, ask_again,
 use crate::{Glance, Role, Row};
 
 /// The number of attempts after which the gateway gives up, and leaves the payment to a person.
-#[doc(hidden)]
 pub const MOST_ASKS: u8 = 12;
 
 #[derive(Clone, Debug)]
@@ -87,7 +86,6 @@ impl Timed for AskAgain {
 }
 
 /// Tells whether `timer` is the name of a retry timer for a customer's request.
-#[doc(hidden)]
 pub fn asks_again(timer: &str) -> bool {
     timer.starts_with(&ask_again("").name)
 }

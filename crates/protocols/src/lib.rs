@@ -12,39 +12,28 @@ pub mod card;
 pub mod checkout;
 pub mod commit;
 pub(crate) mod connection;
-#[doc(hidden)]
 pub mod damage;
-#[doc(hidden)]
 pub mod descriptor;
-#[doc(hidden)]
 pub mod dialect;
 mod entry;
 pub mod event;
-#[doc(hidden)]
 pub mod fault;
 pub mod gateway;
-#[doc(hidden)]
 pub mod glossary;
 pub mod ledger;
 pub mod lock;
 mod never;
-#[doc(hidden)]
 pub mod playground;
 pub mod program;
 pub mod queue;
-#[doc(hidden)]
 pub mod quorum;
-#[doc(hidden)]
 pub mod remark;
 pub mod settings;
 pub mod simulation;
-#[doc(hidden)]
 pub mod timeouts;
 pub mod trial;
 pub mod wallet;
-#[doc(hidden)]
 pub mod waste;
-#[doc(hidden)]
 pub mod weakness;
 pub mod wording;
 
@@ -91,7 +80,6 @@ static STORIES: &[&[&[&str]]] = &[
 ];
 
 /// The playground of each arena.
-#[doc(hidden)]
 pub static PLAYGROUNDS: &[&playground::Playground] = &[
     &lock::playground::PLAYGROUND,
     &wallet::playground::PLAYGROUND,

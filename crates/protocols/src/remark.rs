@@ -21,7 +21,7 @@ pub struct Remark {
 impl Remark {
     /// Returns the remark of the actor that took `step`, if any. `world` is the state after the step.
     pub fn on(step: &StepRecord, world: &Simulation) -> Option<Remark> {
-        if step.rule.is_none() || step.crashed_saving() {
+        if step.rule.is_none() || step.crashed_saving {
             return None;
         }
         let (id, world) = (step.node?, world.world());

@@ -94,7 +94,6 @@ pub trait Timed {
 
 /// The grammatical subject of the clause that says that a timer has fired. It decides how the sentence continues with
 /// the node's actions.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     /// The node, as in `{it} gets no reply in time`.
@@ -105,6 +104,18 @@ pub enum Subject {
     Thing,
     /// Any other subject, as in `The money arrives at {it}`.
     Other,
+}
+
+impl Subject {
+    /// Reads the subject off the placeholder with which the English clause begins.
+    fn of(fired: Text) -> Subject {
+        match fired.en.split_once("{it}") {
+            _ if fired.en.starts_with("{}") => Subject::Thing,
+            Some(("", rest)) if rest.starts_with(' ') => Subject::Node,
+            Some((_, rest)) if rest.starts_with("’s") => Subject::NodesOwn,
+            _ => Subject::Other,
+        }
+    }
 }
 
 /// A timer's name in scripts, and the texts that describe it.
@@ -118,6 +129,8 @@ pub struct TimerWords {
     pub title: Text,
     /// A clause that says that the timer has fired.
     pub fired: Text,
+    /// The subject of `fired`.
+    pub subject: Subject,
     /// A clause without a subject that says that the timer was set, with `{after}` for its duration. It is `None` if
     /// setting the timer is not worth mentioning.
     pub set: Option<Text>,
@@ -140,6 +153,7 @@ impl TimerWords {
             name: name.into(),
             title,
             fired,
+            subject: Subject::of(fired),
             set: None,
             of: String::new(),
             ends_lease: false,
@@ -155,17 +169,6 @@ impl TimerWords {
 
     pub fn title(&self) -> Phrase {
         self.title.with([self.of.clone().into()])
-    }
-
-    /// Infers the subject from the placeholders in `fired`. Adding a field for it would break users' struct literals.
-    #[doc(hidden)]
-    pub fn subject(&self) -> Subject {
-        match self.fired.en.split_once("{it}") {
-            _ if self.fired.en.starts_with("{}") => Subject::Thing,
-            Some(("", rest)) if rest.starts_with(' ') => Subject::Node,
-            Some((_, rest)) if rest.starts_with("’s") => Subject::NodesOwn,
-            _ => Subject::Other,
-        }
     }
 
     pub fn set(self, set: Text) -> TimerWords {
@@ -188,7 +191,6 @@ pub fn ask_again(of: impl Display) -> TimerWords {
 }
 
 /// Returns the words for the wait before a statement, which a scheduler may end.
-#[doc(hidden)]
 pub fn next_statement() -> TimerWords {
     TimerWords::new(
         "next",
@@ -198,7 +200,6 @@ pub fn next_statement() -> TimerWords {
 }
 
 /// Tells whether the timer with this name represents a scheduling choice, rather than a real delay.
-#[doc(hidden)]
 pub fn is_choice(timer: &str) -> bool {
     timer == "next" || timer.starts_with("choose-")
 }

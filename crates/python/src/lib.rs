@@ -22,7 +22,6 @@ mod collections;
 mod comparisons;
 mod coverage;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod cpython;
 mod digest;
 mod exceptions;

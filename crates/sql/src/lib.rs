@@ -71,21 +71,16 @@ mod client;
 mod parse;
 mod serial;
 mod server;
-#[doc(hidden)]
 pub mod spelling;
 mod tree;
 mod typed;
 
 pub use client::{Call, Ending, Next};
-#[doc(hidden)]
 pub use client::{Check, Lookup, Trail};
-#[doc(hidden)]
 pub use parse::Marked;
 pub use parse::{read, read_setup, read_statement};
-#[doc(hidden)]
 pub use serial::{Anomaly, SerialOrders};
 pub use server::{Abort, Answer, Failure, OtherLock, RowView, Server, Session, TableView};
-#[doc(hidden)]
 pub use server::{
     Committed, Executed, Race, RaceKind, RuleInputs, SqlHistory, Unhashed, UnobservedIds,
 };

@@ -83,15 +83,8 @@ impl SweepAll {
         match &varied[..] {
             [x, y] => {
                 let names = [x, y].map(|sweep| sweep.dial.name(&run));
-                let (map, gaps) = Map::with_gaps(&run, x, y);
-                let map = say::map_with_gaps(
-                    self.lang,
-                    &script.title.own,
-                    &run,
-                    [&x.dial, &y.dial],
-                    &map,
-                    &gaps,
-                );
+                let map = Map::of(&run, x, y);
+                let map = say::map(self.lang, &script.title.own, &run, [&x.dial, &y.dial], &map);
                 Ok(SweepOutput::Map { names, map })
             }
             [_, _, _, ..] => Err("a map has two numbers: give --vary at most twice".into()),

@@ -18,9 +18,6 @@ use crate::page::places::playground::{self, Guide, Task};
 use crate::page::shell::place::Place;
 use crate::page::shell::saved::{SavedTimeline, restore_timeline, save_timeline};
 
-#[expect(deprecated)]
-pub use crate::page::compat::next_wait;
-
 /// "To the end" stops after this many steps, in case the run never ends.
 pub(crate) const MOST_STEPS_AT_ONCE: usize = 5_000;
 /// The maximum number of changes that can be undone.

@@ -124,6 +124,7 @@ pub fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
             "This run has SQL of its own, and the parser could not be loaded. Check the connection, and reload the page.",
             "这次运行带有自己的 SQL，但解析器加载失败。请检查网络，然后重新加载页面。",
         ).say(lang).to_owned(),
+        Notice::Updated => faultline_lab::runner::UPDATED.say(lang).into(),
         Notice::NoLessons => Text::new(
             "The rest of the page could not be loaded. Check the connection.",
             "页面的其余部分加载失败。请检查网络。",
@@ -133,7 +134,7 @@ pub fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
         Notice::StorageCorrupt(why) => fill(ui.storage_corrupt, &[&unreadable(lang, why)]),
         Notice::Link(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[ui.link_bad, why]),
         Notice::Linked(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[ui.opened, why]),
-        Notice::NoLesson(why) => why.clone(),
+        Notice::Plain(why) => why.clone(),
         Notice::Unmet(all) => all.first().map(|one| narrate::unmet(lang, one)).unwrap_or_default(),
         Notice::Asking => ui.asking.to_owned(),
         Notice::Lost { parts, in_editor } => lost(lang, parts, *in_editor),
@@ -176,7 +177,7 @@ pub(crate) fn lapsed(lang: Lang, old: &Timeline, lapses: Vec<Lapse>) -> Option<N
     match lapses.iter().map(name).collect::<Option<Vec<_>>>() {
         Some(names) if names.is_empty() => None,
         Some(names) if names.len() <= 2 => {
-            Some(Notice::plain(names.join(Text::new(" ", "").say(lang))))
+            Some(Notice::Plain(names.join(Text::new(" ", "").say(lang))))
         }
         _ => Some(Notice::Lapsed(lapses)),
     }

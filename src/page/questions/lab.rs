@@ -19,11 +19,6 @@ const OUTDATED: Text = Text::new(
 const AGAIN: Text = Text::new("Ask again for this run", "对当前运行重新分析");
 const BACK: Text = Text::new("Back to that run", "回到那次运行");
 
-/// Draws the open sheet outside [`App`](crate::page::shell::view::app::App).
-pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
-    Shell::of_acts(state.lang, act).around(lab_sheet(state, act))
-}
-
 #[inline(never)]
 pub(crate) fn lab_sheet(state: &State, act: &Callback<Act>) -> Html {
     let ui = Ui::of(state.lang);

@@ -57,7 +57,7 @@ impl State {
         }
         let (run, picture) = split_link(link);
         if let Some(route) = Route::parse(route)
-            && let Ok(shared) | Err(LinkError::OtherVersion(shared)) = link::unpack(run)
+            && let Ok(shared) = link::unpack(run)
             && self.return_to_script(&route, &shared.text)
         {
             self.update_comparison(CompareMessage::CloseList);

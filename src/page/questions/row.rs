@@ -51,7 +51,7 @@ pub(crate) fn questions(state: &State, act: &Callback<Act>) -> Html {
             // A lesson's verdict has its own Why? button.
             if state.run().lesson_state().is_none() {
                 <button type="button" name="why" aria-keyshortcuts="w" disabled={is_off} title={is_off.then_some(NOTHING_BROKE.say(lang))}
-                    aria-pressed={is_open.to_string()} onclick={on_click(act, ask(Command::Why(String::new())))}>{ Ui::of(lang).why }</button>
+                    aria-pressed={is_open.to_string()} onclick={on_click(act, Act::Why { law: String::new(), found: None })}>{ Ui::of(lang).why }</button>
             }
             <ToWeakSpots />
             { comparison::button(state) }

@@ -1,7 +1,5 @@
 //! Keyboard shortcuts.
 
-#[expect(deprecated)]
-pub use crate::page::compat::walking;
 use crate::page::state::{Act, Dialog};
 
 /// The kind of element that has the focus.

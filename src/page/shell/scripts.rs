@@ -129,13 +129,7 @@ pub enum Linked {
 
 /// Opens a link, or what can be read of it.
 pub fn open_link(lang: Lang, fragment: &str) -> Result<Linked, String> {
-    let (shared, other) = match link::unpack(fragment) {
-        Ok(shared) => (shared, None),
-        Err(LinkError::OtherVersion(shared)) => {
-            (shared.clone(), Some(narrate::link_error(lang, &LinkError::OtherVersion(shared))))
-        }
-        Err(error) => return Err(narrate::link_error(lang, &error)),
-    };
+    let shared = link::unpack(fragment).map_err(|error| narrate::link_error(lang, &error))?;
     let lesson = match Lesson::new("", shared.text.clone()) {
         Ok(lesson) => lesson,
         Err(errors) => {
@@ -152,13 +146,11 @@ pub fn open_link(lang: Lang, fragment: &str) -> Result<Linked, String> {
     let Performance { timeline, error, .. } = lesson.script.play();
     let differs = shared.end.differs_from(&timeline);
     let differs = differs.then(|| Ui::of(lang).link_differs.to_owned());
-    // Warn about another version only if the link lacks an ending to compare with.
-    let other = if shared.end.seen.is_none() { other } else { None };
     if let Some(halt) = error {
         return Ok(Linked::Run(Run::new(timeline), Some(halted(&halt))));
     }
     Ok(match Run::of_script(lesson, timeline) {
-        Ok(run) => Linked::Run(run, differs.or(other)),
+        Ok(run) => Linked::Run(run, differs),
         Err(halt) => Linked::Text(shared.text.clone(), halted(&halt)),
     })
 }

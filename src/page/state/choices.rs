@@ -56,9 +56,6 @@ pub enum Dialog {
     Lessons,
 }
 
-/// The released name of [`DisplayMode`].
-pub use DisplayMode as Guise;
-
 /// The page's layout: whole, for a projector, or embedded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum DisplayMode {
@@ -90,34 +87,5 @@ impl DisplayMode {
         let names = || query.split(['?', '&']).filter_map(|pair| pair.split('=').next());
         let mut others = [DisplayMode::Embedded, DisplayMode::Presented].into_iter();
         others.find(|guise| names().any(|name| name == guise.name())).unwrap_or_default()
-    }
-}
-
-/// A panel that opens when it is asked for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Tab {
-    /// The history of the run.
-    Steps,
-    Laws,
-    Node,
-    Branches,
-}
-
-impl Tab {
-    pub const ALL: [Tab; 4] = [Tab::Steps, Tab::Laws, Tab::Node, Tab::Branches];
-
-    /// Returns the tab's name in HTML attributes.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Tab::Steps => "steps",
-            Tab::Laws => "laws",
-            Tab::Node => "node",
-            Tab::Branches => "branches",
-        }
-    }
-
-    pub fn named(name: &str) -> Option<Tab> {
-        Tab::ALL.into_iter().find(|tab| tab.name() == name)
     }
 }

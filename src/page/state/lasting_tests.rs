@@ -89,10 +89,10 @@ fn a_notice_about_a_run_goes_with_it() {
     page.act(Act::Open(OpenRun(script("").0)));
     assert_eq!(page.notice, None);
     page.act(Act::Follow("run-nonsense".into()));
-    page.act(Act::ShowRun(0));
+    page.show_run(0);
     assert!(matches!(page.notice, Some(Notice::Link(_))), "it is about no run");
     page.act(Act::Notice(Some(Notice::StorageDenied)));
-    page.act(Act::ShowRun(0));
+    page.show_run(0);
     assert_eq!(page.notice, Some(Notice::StorageDenied));
 }
 
@@ -151,7 +151,7 @@ fn what_was_done_in_a_lesson_stays_when_another_one_opens() {
     let done = page.run().look().fingerprint();
     page.act(Act::Follow("lesson-the-lock-that-expired-2".into()));
     assert_eq!((page.runs.len(), page.lesson_at()), (2, Some(page.at)));
-    page.act(Act::ShowRun(1));
+    page.show_run(1);
     assert_eq!(page.run().look().fingerprint(), done);
     assert_eq!(page.run().look().current(), BranchId(1));
 }

@@ -96,18 +96,6 @@ pub(crate) enum Message {
     Wake(NodeId),
 }
 
-impl Message {
-    /// Wraps a button's act. Why? becomes the page's own explanation; only callers of the library get a sheet for it.
-    pub(crate) fn of_act(act: Act) -> Message {
-        match act {
-            Act::Lab(LabAct::Ask(Command::Why(law), found)) => {
-                Message::Why(WhyMessage::Toggle { law, found })
-            }
-            act => Message::Act(act),
-        }
-    }
-}
-
 impl State {
     /// Handles a message. Every change of state goes through this method.
     pub(crate) fn update(&mut self, message: Message) {

@@ -46,7 +46,7 @@ use playback::Playback;
 pub use crate::page::places::playground::acts::PlayAct;
 pub use crate::page::places::teach::course::CourseAct;
 pub use act::{Act, OpenRun};
-pub use choices::{Dialog, DisplayMode, Guise, Tab, Theme};
+pub use choices::{Dialog, DisplayMode, Theme};
 pub use lab::{Lab, LabAct};
 
 #[derive(Clone, PartialEq)]
@@ -94,8 +94,6 @@ pub struct State {
     pub(crate) fixes: Fixes,
     /// Whether the run reached this step by stepping or playing, rather than by a jump.
     pub stepped: bool,
-    /// The panels that [`Act::Tab`] or a released session has opened. Inspect shows the last.
-    pub tabs: Vec<Tab>,
     /// The tab of Inspect that the user has opened.
     pub(crate) inspect_tab: Option<InspectTab>,
     /// Whether Inspect is also open in the lessons.
@@ -127,10 +125,6 @@ pub struct State {
     pub(crate) rush: Option<Rush>,
     pub(crate) weak_spots: WeakSpots,
     pub(crate) hand: Option<Rc<HeldFault>>,
-    /// Unused: the page leaves this field `None`.
-    #[deprecated(note = "a recipe is a lesson, which `Act::Recipe` opens")]
-    #[allow(deprecated)]
-    pub walk: Option<crate::page::compat::walk::Walk>,
     /// The course that Learn follows, opened from a link. An empty plan means all lessons.
     pub plan: Plan,
     pub(crate) slide_position: SlidePosition,
@@ -172,7 +166,6 @@ impl State {
             rivals: Rivals::default(),
             fixes: Fixes::default(),
             stepped: false,
-            tabs: Vec::new(),
             inspect_tab: None,
             shows_tools: false,
             shows_code: None,
@@ -195,8 +188,6 @@ impl State {
             rush: None,
             hand: None,
             weak_spots: WeakSpots::default(),
-            #[expect(deprecated)]
-            walk: None,
             plan: Plan::default(),
             slide_position: SlidePosition::Lesson,
             teach: Teach::default(),
@@ -250,8 +241,12 @@ impl State {
         if let Act::Lab(report @ LabAct::Answered(_)) = act {
             return self.in_the_lab(report);
         }
+        // Asking why leaves the notice and the stepping as they are.
+        if let Act::Why { law, found } = act {
+            return self.toggle_why(&law, found);
+        }
         let was_warned = self.notice == Some(Notice::Asking);
-        if !matches!(act, Act::Tick | Act::Tab(_) | Act::Notice(_))
+        if !matches!(act, Act::Tick | Act::Notice(_))
             && self.notice.as_ref().is_some_and(Notice::is_answer)
         {
             self.notice = None;
@@ -270,7 +265,7 @@ impl State {
             Act::Clicker { onward } => self.go_next(onward, PressedBy::Clicker, was_warned),
             Act::Course(act) => self.in_course(act),
             Act::Seek(step) | Act::Drag(step) => self.travel(|run| run.seek(step)),
-            Act::Rest => {}
+            Act::Rest | Act::Why { .. } => {}
             Act::Step => self.step(),
             Act::Back => self.step_back(),
             Act::ToStart => self.travel(|run| run.seek(0)),
@@ -284,7 +279,6 @@ impl State {
             Act::Escape => self.escape(),
             Act::Branch(branch) => self.travel(|run| run.switch(branch)),
             Act::NameBranch(branch, name) => self.change(|run| run.name_branch(branch, name)),
-            Act::ShowRun(at) => self.show_run(at),
             Act::CloseRun(OpenRun(run)) => self.close_run(&run),
             Act::Set(name, value) => self.set(name, &value),
             Act::Protocol(id) => self.protocol(&id),
@@ -298,7 +292,6 @@ impl State {
             Act::Seed(seed) => self.reseed(|_| seed),
             Act::NextSeed => self.reseed(Seed::next),
             Act::Open(OpenRun(run)) => self.open_anew(run),
-            Act::Bring(OpenRun(run)) => self.bring(run, Some(self.run().clone())),
             Act::LessonHere => {
                 self.end_own_try();
                 self.come_back();
@@ -338,25 +331,15 @@ impl State {
                 self.leave_why();
             }
             Act::Fit => self.fit = !self.fit,
-            #[expect(deprecated, reason = "old callers may send it")]
-            Act::Unfold(step) => {
-                self.fit = false;
-                self.travel(|run| run.seek(step));
-            }
             Act::Present if self.guise == DisplayMode::Presented => self.guise = DisplayMode::Whole,
             Act::Present | Act::Speak => self.begin_presenting(),
-            Act::Tab(Tab::Branches) => self.update_comparison(CompareMessage::OpenList),
-            Act::Tab(tab) => self.toggle_tab(tab),
             Act::Draft(draft) => self.draft = draft,
             Act::Code(code) => self.code = Some(code),
-            Act::Example(text) => self.swap_text(Dialog::Program, text.to_owned()),
             Act::Sql(sql) => self.editors.sql = Some(sql),
-            Act::SqlExample(text) => self.swap_text(Dialog::Sql, text),
             Act::TakeSpare(nth) => self.take_spare(nth),
             Act::PlayAgain => self.play_again(),
             Act::Lab(act) => self.in_the_lab(act),
             Act::Challenge(lesson) => self.set_challenge(lesson),
-            Act::Recipe(id, cured) => self.open_recipe(id, cured),
             Act::Notice(notice) => self.notice = notice,
         }
     }

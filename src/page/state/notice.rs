@@ -22,6 +22,8 @@ pub enum Notice {
     Lapsed(Vec<Lapse>),
     /// The laboratory cannot be started.
     NoLab,
+    /// The laboratory is of a newer version than this tab.
+    Updated,
     /// The Python interpreter could not be loaded.
     NoPython,
     /// The parser of SQL cannot be loaded.
@@ -49,8 +51,8 @@ pub enum Notice {
     Link(String),
     /// The run of a link is open, but not quite as it was shared.
     Linked(String),
-    /// A text cannot be kept as a lesson, and why.
-    NoLesson(String),
+    /// The answer to the user's last action, such as why a text cannot be kept as a lesson.
+    Plain(String),
     /// Expectations of a script that were not met; never empty.
     Unmet(Vec<Unmet>),
     /// No lesson comes after this one.
@@ -113,17 +115,12 @@ pub enum Unreadable {
 }
 
 impl Notice {
-    /// Makes a notice that says only `text`. The enum is released and cannot grow, so this borrows a variant.
-    pub(crate) fn plain(text: String) -> Notice {
-        Notice::NoLesson(text)
-    }
-
     /// Returns whether the notice responds to the user's last action, so that the next action dismisses it.
     pub fn is_answer(&self) -> bool {
         let refused = matches!(self, Notice::Refused(_) | Notice::Ended(_) | Notice::Setting(_));
         refused
             || *self == Notice::Asking
-            || matches!(self, Notice::SelectFirst | Notice::NoChance | Notice::NoLesson(_))
+            || matches!(self, Notice::SelectFirst | Notice::NoChance | Notice::Plain(_))
             || self.is_news()
     }
 

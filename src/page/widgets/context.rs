@@ -3,7 +3,6 @@
 use faultline_engine::words::Lang;
 use yew::prelude::*;
 
-use crate::page::places::learn::fix::FixMessage;
 use crate::page::shell::route::Route;
 use crate::page::state::Act;
 use crate::page::state::message::Message;
@@ -17,22 +16,6 @@ pub(crate) struct Shell {
 }
 
 impl Shell {
-    /// Creates the context for a caller of the library, who handles only `Act`s.
-    pub(crate) fn of_acts(lang: Lang, act: &Callback<Act>) -> Shell {
-        let to = act.clone();
-        let send = Callback::from(move |message| match message {
-            Message::Act(act) => to.emit(act),
-            Message::Go(route) => to.emit(Act::Follow(route.to_string())),
-            Message::Arrive(_, fragment) => to.emit(Act::Follow(fragment)),
-            Message::Code(message) => message.acts().into_iter().for_each(|act| to.emit(act)),
-            Message::PutFault(instructions, lasts) => to.emit(Act::Give(instructions, lasts)),
-            Message::GoToStep(step) => to.emit(Act::Seek(step)),
-            Message::Fix(FixMessage::Choose(nth)) => to.emit(Act::Predict(nth)),
-            _ => {}
-        });
-        Shell { lang, send, act: act.clone() }
-    }
-
     pub(crate) fn around(self, children: Html) -> Html {
         html! { <ContextProvider<Shell> context={self}>{ children }</ContextProvider<Shell>> }
     }

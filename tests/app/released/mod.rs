@@ -8,18 +8,18 @@ mod of_9e5a4c9;
 mod runs;
 mod visit;
 
-use faultline::catalog::Setup;
-use faultline::engine::{Script, link};
-use faultline::fields::Reader;
-use faultline::lessons::{AS_PUBLISHED, Lecture, released};
-use faultline::page::notice::{Notice, Part};
+use faultline::page::app::{App, AppProps};
 use faultline::page::run::Run;
+use faultline::page::saved::fields::Reader;
 use faultline::page::saved::{restore, save};
 use faultline::page::scripts::{Linked, open_link};
+use faultline::page::state::notice::{Notice, Part};
 use faultline::page::state::{Act, State};
-use faultline::page::view::app::{App, AppProps};
-use faultline::page::view::written;
-use faultline::words::Lang;
+use faultline::page::written;
+use faultline_engine::catalog::Setup;
+use faultline_engine::words::Lang;
+use faultline_engine::{Script, link};
+use faultline_lessons::{AS_PUBLISHED, released};
 use faultline_tiers::by_tier;
 use serde_json::{Value, json};
 
@@ -315,7 +315,10 @@ impl Fields<'_> {
         self.is(page.speed.label())?;
         self.is(page.lang.tag())?;
         self.is(page.theme.name())?;
-        self.is(page.tabs.iter().map(|tab| tab.name()).collect::<Vec<_>>().join(" "))?;
+        // Inspect shows the last of the panels that were open.
+        let last_panel = self.0.text()?.split_whitespace().rfind(|panel| *panel != "branches");
+        let preferences = records.iter().find_map(|record| record.get("preferences"))?;
+        assert_eq!(preferences["inspect_tab"].as_str(), last_panel);
         self.is_option(page.draft.as_ref())?;
         // A recipe was two plain runs, and is one lesson now.
         let recipe = page.run().lesson_state().map(|lesson_state| lesson_state.lesson().id);
@@ -383,11 +386,7 @@ impl Fields<'_> {
             self.is(1)?;
             return self.is(0);
         };
-        #[expect(deprecated, reason = "it reads the released numbers")]
-        let today = |part: usize| {
-            let link = format!("lesson-{}-{part}", lesson_state.lesson().id);
-            Lecture::linked(&link).expect("a link").1
-        };
+        let today = |part: usize| lesson_state.lesson().released_part(part);
         assert_eq!(lesson_state.number(), today(self.0.number()?));
         for part in 1..=self.0.number()? {
             let choice = if lesson_state.lesson().is_own() {

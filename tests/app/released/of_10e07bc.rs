@@ -1,11 +1,11 @@
 //! The links, sessions and progress file that the page of 10e07bce wrote keep what their users had.
 
 use faultline::page::class::Class;
-use faultline::page::notice::Notice;
 use faultline::page::saved::{restore, save};
 use faultline::page::scripts;
-use faultline::page::state::{Act, CourseAct, Guise, State};
-use faultline::words::Lang;
+use faultline::page::state::notice::Notice;
+use faultline::page::state::{Act, CourseAct, DisplayMode, State};
+use faultline_engine::words::Lang;
 use serde_json::json;
 
 use super::visit::{
@@ -161,7 +161,7 @@ fn a_followed_course_keeps_its_score_and_its_stop() {
 #[test]
 fn a_presentation_goes_on_at_its_exercise() {
     let mut page = opened("class-at-an-exercise");
-    (page.guise, page.class) = (Guise::Presented, Some(Class::default()));
+    (page.guise, page.class) = (DisplayMode::Presented, Some(Class::default()));
     let slide = serde_json::to_value(page.shown()).expect("JSON");
     assert_eq!(slide["drill"], "review-balance/fix", "{slide}");
     assert!(slide.to_string().contains("Exercise: fix it"), "{slide}");

@@ -4,9 +4,9 @@
 
 use std::fs;
 
-use faultline::page::notice::Notice;
 use faultline::page::saved::restore;
 use faultline::page::scripts;
+use faultline::page::state::notice::Notice;
 use faultline::page::state::{Act, CourseAct, State};
 
 use super::visit::{VOTES, address, assert_shows, followed, judged, results};

@@ -1,7 +1,7 @@
 //! The runs of released scripts end as they did, however the lessons are rewritten.
 
-use faultline::engine::Script;
-use faultline::words::{Lang, narrate};
+use faultline_engine::Script;
+use faultline_engine::words::{Lang, narrate};
 
 /// A script for each run of 10e07bce's built-in scripts: the first, the cured ones, and each `then run`. Its title is
 /// its name, and it expects the fingerprint of its end. Empty lines stand between the scripts.

@@ -1,9 +1,9 @@
 //! A shop that must learn of a payment at its provider.
 
-use faultline::engine::explore::{Bounds, Fault, Faults};
-use faultline::kernel::NodeId;
-use faultline::ledger::Law;
-use faultline::protocols::checkout::LAWS;
+use faultline_engine::explore::{Bounds, Fault, Faults};
+use faultline_kernel::NodeId;
+use faultline_protocols::checkout::LAWS;
+use faultline_protocols::ledger::Law;
 
 use super::{Case, Finds};
 
@@ -139,7 +139,7 @@ pub const CASES: &[Case] = &[
         protocol: "webhooks",
         settings: &[LATE],
         bounds: a_shop_stumbles,
-        laws: &LAWS,
+        laws: LAWS.split_last().expect("there are laws").1,
         finds: Finds::Nothing,
         counts: (1_214, 1_490),
     },
@@ -148,7 +148,7 @@ pub const CASES: &[Case] = &[
         protocol: "webhooks",
         settings: &[("cancel", "refund-late"), LATE],
         bounds: a_shop_stumbles,
-        laws: &LAWS,
+        laws: LAWS.split_last().expect("there are laws").1,
         finds: Finds::Nothing,
         counts: (3_297, 4_009),
     },

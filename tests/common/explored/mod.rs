@@ -16,14 +16,14 @@ pub mod redisson;
 pub mod wallet;
 pub mod zookeeper;
 
-use faultline::checker;
-use faultline::engine::explore::{
+use faultline_checker as checker;
+use faultline_engine::explain::minimise::minimise;
+use faultline_engine::explore::{
     Answer, Bounds, Fault, Faults, Outcome, Question, at_the_start, explore,
 };
-use faultline::engine::minimise::minimise;
-use faultline::engine::script::{Script, judge};
-use faultline::kernel::NodeId;
-use faultline::ledger::{Law, Verdict};
+use faultline_engine::script::{Script, judge};
+use faultline_kernel::NodeId;
+use faultline_protocols::ledger::{Law, Verdict};
 
 use super::setup;
 

@@ -1,6 +1,6 @@
 //! etcd's JSON: bytes in base64, numbers as strings, and what is zero or empty left out.
 
-use faultline::services::etcd::{
+use faultline_kernel::services::etcd::{
     Compare, Done, Event, Header, KeyValue, Keys, Op, Range, Relation, Request, Response, Revision,
     Sort, Target, Txn,
 };

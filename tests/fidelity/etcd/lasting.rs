@@ -3,7 +3,7 @@
 
 use std::time::{Duration, Instant};
 
-use faultline::services::etcd::{
+use faultline_kernel::services::etcd::{
     ClientId, Keys, LeaseId, Op, Range, Request, Revision, Server, Sort, State, ToClient,
 };
 use serde_json::{Value, json};

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use faultline::services::etcd::{
+use faultline_kernel::services::etcd::{
     ClientId, Deadlines, Done, Error, Event, Header, Keys, LeaseId, Op, Request, Response, Server,
     State, ToClient,
 };

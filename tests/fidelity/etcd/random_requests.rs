@@ -1,6 +1,6 @@
 //! Random requests over few keys and leases, so that they meet.
 
-use faultline::services::etcd::{
+use faultline_kernel::services::etcd::{
     Compare, Key, Keys, LeaseId, Op, Range, Relation, Request, Revision, Sort, State, Target, Txn,
 };
 use rand::RngExt;

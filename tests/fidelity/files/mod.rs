@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use faultline::services::files::{
+use faultline_kernel::services::files::{
     Access, Ages, Answer, Call, Done, Fd, FileSystem, Flags, Inode, Path, Process, Stat,
 };
 use rand::SeedableRng;

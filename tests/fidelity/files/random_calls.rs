@@ -1,6 +1,6 @@
 //! Random system calls over few paths and descriptors, so that they meet.
 
-use faultline::services::files::{Access, Call, Fd, Flags, Path};
+use faultline_kernel::services::files::{Access, Call, Fd, Flags, Path};
 use rand::RngExt;
 use rand_pcg::Pcg64Mcg;
 

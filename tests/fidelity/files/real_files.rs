@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::time::{Duration, SystemTime};
 
 use crate::common::server::free_path;
-use faultline::services::files::{Access, Call, Done, Fd, Flags, Inode, Path, Stat};
+use faultline_kernel::services::files::{Access, Call, Done, Fd, Flags, Inode, Path, Stat};
 use rustix::fs::{self, AtFlags, CWD, Mode, OFlags, SeekFrom, Timespec, Timestamps};
 use rustix::io::{self, Errno};
 

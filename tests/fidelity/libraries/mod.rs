@@ -5,7 +5,7 @@
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Stdio};
 
-use faultline::python::{self, Reply};
+use faultline_python::{self as python, Reply};
 use serde::Deserialize;
 
 use crate::installed;

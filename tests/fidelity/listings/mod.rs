@@ -10,8 +10,8 @@ pub(crate) mod xa;
 
 use std::process::Command;
 
-use faultline::engine::Script;
-use faultline::words::Lang;
+use faultline_engine::Script;
+use faultline_engine::words::Lang;
 use faultline_lessons::listings::{Listing, Listings};
 
 use crate::installed;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use faultline::catalog::{self, Setup};
+use faultline_engine::catalog::{self, Setup};
 use faultline_lessons::listings::Listings;
 
 use super::{SCHEMA, printed};

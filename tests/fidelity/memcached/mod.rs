@@ -6,7 +6,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::thread;
 
 use faultline::cli::serve::serve_memcached_on;
-use faultline::services::memcached::{Cache, Calendar, Connection};
+use faultline_kernel::services::memcached::{Cache, Calendar, Connection};
 use rand::SeedableRng;
 use rand_pcg::Pcg64Mcg;
 

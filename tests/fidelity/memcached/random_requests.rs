@@ -1,6 +1,6 @@
 //! Random requests about few keys, so that they meet. Some are wrong.
 
-use faultline::services::memcached::{Cache, Content, Flag, Key, Request};
+use faultline_kernel::services::memcached::{Cache, Content, Flag, Key, Request};
 use rand::RngExt;
 use rand_pcg::Pcg64Mcg;
 

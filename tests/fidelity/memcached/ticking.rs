@@ -7,7 +7,7 @@
 
 use std::cell::{Cell, RefCell, RefMut};
 
-use faultline::services::memcached::{Calendar, Deadlines, Key};
+use faultline_kernel::services::memcached::{Calendar, Deadlines, Key};
 
 /// A calendar that shows one of two seconds at each reading.
 pub(crate) struct Ticking<'a> {

@@ -1,9 +1,9 @@
 //! The append-only file: what is written to it, and what is there after a restart.
 
-use faultline::services::redis::append_only::{Appender, load};
-use faultline::services::redis::connection::Connection;
-use faultline::services::redis::script_cache::ScriptCache;
-use faultline::services::redis::{Calendar, Keyspace, Request};
+use faultline_kernel::services::redis::append_only::{Appender, load};
+use faultline_kernel::services::redis::connection::Connection;
+use faultline_kernel::services::redis::script_cache::ScriptCache;
+use faultline_kernel::services::redis::{Calendar, Keyspace, Request};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

@@ -2,15 +2,15 @@
 
 use std::time::{Duration, Instant};
 
-use faultline::services::redis::waiting::Waiting;
-use faultline::services::redis::{Calendar, Keyspace, Reply, Request};
+use faultline_kernel::services::redis::waiting::Waiting;
+use faultline_kernel::services::redis::{Calendar, Keyspace, Reply, Request};
 use rand::RngExt;
 use rand::SeedableRng;
 use rand_pcg::Pcg64Mcg;
 
 use super::real_server::{RealServer, Wire};
 use super::{SEED, serve};
-use faultline::services::redis::append_only::read;
+use faultline_kernel::services::redis::append_only::read;
 
 const CLIENTS: usize = 5;
 const STEPS: usize = 6_000;
@@ -77,7 +77,7 @@ pub(crate) fn who_waits_for_a_list_is_served_as_redis_serves() {
     }
     assert!(served_later > STEPS / 30, "only {served_later} had waited");
     let (real, _) = read(&server.read_file(FILE)).expect("a file without damage");
-    let flat = |all: &[faultline::services::redis::Effects]| {
+    let flat = |all: &[faultline_kernel::services::redis::Effects]| {
         all.iter().flat_map(|it| it.0.iter().map(ToString::to_string)).collect::<Vec<_>>()
     };
     assert_eq!(flat(&told), flat(&real));

@@ -1,7 +1,7 @@
 //! A lock that counts its holds, with several owners: who gets it, and who is told that it is free.
 
-use faultline::services::redis::channels::Channels;
-use faultline::services::redis::{Bytes, Calendar, Keyspace, Reply, Request, Script};
+use faultline_kernel::services::redis::channels::Channels;
+use faultline_kernel::services::redis::{Bytes, Calendar, Keyspace, Reply, Request, Script};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

@@ -1,8 +1,8 @@
 //! What random requests would seldom come across.
 
-use faultline::services::redis::Request;
-use faultline::services::redis::resp::MAX_BULK;
-use faultline::services::redis::scripts::{ACQUIRE_WITH_TOKEN, COMPARE_AND_EXPIRE};
+use faultline_kernel::services::redis::Request;
+use faultline_kernel::services::redis::resp::MAX_BULK;
+use faultline_kernel::services::redis::scripts::{ACQUIRE_WITH_TOKEN, COMPARE_AND_EXPIRE};
 
 /// Requests to be asked in this order.
 pub(crate) fn requests() -> Vec<Request> {

@@ -8,11 +8,13 @@ use std::thread;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use faultline::cli::serve::serve_redis_on;
-use faultline::services::redis::connection::{Connection, Outcome, Statistics};
-use faultline::services::redis::script_cache::ScriptCache;
-use faultline::services::redis::scripts::{COMPARE_AND_DELETE, COMPARE_AND_EXPIRE};
-use faultline::services::redis::waiting::Waiting;
-use faultline::services::redis::{Calendar, Deadlines, Effects, Key, Keyspace, Reply, Request};
+use faultline_kernel::services::redis::connection::{Connection, Outcome, Statistics};
+use faultline_kernel::services::redis::script_cache::ScriptCache;
+use faultline_kernel::services::redis::scripts::{COMPARE_AND_DELETE, COMPARE_AND_EXPIRE};
+use faultline_kernel::services::redis::waiting::Waiting;
+use faultline_kernel::services::redis::{
+    Calendar, Deadlines, Effects, Key, Keyspace, Reply, Request,
+};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

@@ -1,9 +1,9 @@
 //! Random requests, mostly sensible, over few keys and values, so that they meet.
 
-use faultline::services::redis::scripts::{
+use faultline_kernel::services::redis::scripts::{
     ACQUIRE_WITH_TOKEN, COMPARE_AND_DELETE, COMPARE_AND_EXPIRE, RENEW, UNLOCK,
 };
-use faultline::services::redis::{Bytes, Request};
+use faultline_kernel::services::redis::{Bytes, Request};
 use rand::RngExt;
 use rand_pcg::Pcg64Mcg;
 

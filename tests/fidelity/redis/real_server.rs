@@ -10,8 +10,8 @@ use std::time::{Duration, Instant};
 
 use crate::common::server::{free_path, free_port};
 use crate::socket;
-use faultline::services::redis::resp::{MAX_BULK, parse_reply};
-use faultline::services::redis::{Reply, Request};
+use faultline_kernel::services::redis::resp::{MAX_BULK, parse_reply};
+use faultline_kernel::services::redis::{Reply, Request};
 
 /// Runs until it is dropped.
 pub(crate) struct RealServer {

@@ -3,8 +3,8 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use faultline::services::redis::replication::{Address, Asked, Replication, Resync};
-use faultline::services::redis::{Effects, Reply, Request};
+use faultline_kernel::services::redis::replication::{Address, Asked, Replication, Resync};
+use faultline_kernel::services::redis::{Effects, Reply, Request};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

@@ -3,10 +3,10 @@
 
 use std::time::{Duration, Instant};
 
-use faultline::services::redis::replication::{
+use faultline_kernel::services::redis::replication::{
     Address, Administration, Asked, Replication, Resync,
 };
-use faultline::services::redis::{Reply, Request};
+use faultline_kernel::services::redis::{Reply, Request};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

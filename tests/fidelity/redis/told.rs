@@ -1,7 +1,7 @@
 //! What a server tells its file or its replicas, beside what the model tells.
 
-use faultline::services::redis::append_only::read;
-use faultline::services::redis::{Effect, Effects, Request};
+use faultline_kernel::services::redis::append_only::read;
+use faultline_kernel::services::redis::{Effect, Effects, Request};
 
 use super::Done;
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::{Duration, Instant};
 
-use faultline::services::sql::{Database, Isolation, Replies, Reply, Session, Statement, Waits};
+use faultline_sql::{Database, Isolation, Replies, Reply, Session, Statement, Waits};
 
 use super::random_statements::{SCHEMA, SEQUENCES, TABLES};
 use super::real_postgres::{Ending, RealPostgres, Wire};

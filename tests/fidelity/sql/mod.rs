@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::thread;
 use std::time::Duration;
 
-use faultline::services::sql::{Condition, Isolation, Locking, Reply, Session, Statement, Value};
+use faultline_sql::{Condition, Isolation, Locking, Reply, Session, Statement, Value};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

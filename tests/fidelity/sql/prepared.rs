@@ -1,10 +1,10 @@
 //! A bank's promise beside PostgreSQL's prepared transactions.
 
-use faultline::engine::script::Script;
-use faultline::kernel::NodeId;
-use faultline::protocols::commit::database::Database;
-use faultline::services::sql::{Reply, Value};
-use faultline::text::Text;
+use faultline_engine::script::Script;
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
+use faultline_protocols::commit::database::Database;
+use faultline_sql::{Reply, Value};
 
 use super::DEADLOCK_TIMEOUT;
 use super::real_postgres::{RealPostgres, Wire};

@@ -1,8 +1,6 @@
 //! Random statements over few tables, keys and values, so that they meet.
 
-use faultline::services::sql::{
-    Change, Condition, Isolation, Locking, Statement, Table, Value, Where,
-};
+use faultline_sql::{Change, Condition, Isolation, Locking, Statement, Table, Value, Where};
 use rand::RngExt;
 use rand_pcg::Pcg64Mcg;
 

@@ -14,7 +14,7 @@ use crate::common::server::{free_path, free_port};
 use crate::installed;
 use crate::socket;
 use crate::transactions::Response;
-use faultline::services::sql::{Reply, SqlError, Value};
+use faultline_sql::{Reply, SqlError, Value};
 
 /// Nothing takes longer than this but a mistake.
 const PATIENCE: Duration = Duration::from_secs(30);

@@ -4,7 +4,7 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 use std::thread;
 
-use faultline::services::sql::{Isolation, Locking, Reply, Statement, Value};
+use faultline_sql::{Isolation, Locking, Reply, Statement, Value};
 
 /// The statement as SQLite understands it, if it does.
 pub(crate) fn in_sqlite(statement: &Statement, in_transaction: bool) -> Option<String> {

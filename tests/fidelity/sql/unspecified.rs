@@ -1,6 +1,6 @@
 //! What PostgreSQL leaves unspecified. The comparison avoids it.
 
-use faultline::services::sql::{Condition, Session, Statement};
+use faultline_sql::{Condition, Session, Statement};
 
 use super::comparison::Comparison;
 

@@ -1,6 +1,6 @@
 //! Times, sleeps, `READ ONLY` and lock timeouts.
 
-use faultline::services::sql::{
+use faultline_sql::{
     Abort, Answer, Engine, Level, Recipe, Session, read, read_setup, read_statement,
 };
 

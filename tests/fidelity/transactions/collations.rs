@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::fs;
 
-use faultline::services::sql::{Engine, Level, Session, read, read_setup};
-use faultline::text::Lang;
+use faultline_kernel::text::Lang;
+use faultline_sql::{Engine, Level, Session, read, read_setup};
 
 use super::clock::say;
 use super::comparison::Comparison;

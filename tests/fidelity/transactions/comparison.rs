@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use faultline::services::sql::{
-    Abort, Answer, Datum, Engine, Level, MAX_CALLS, Recipe, Server, Session, Sql,
-};
+use faultline_sql::{Abort, Answer, Datum, Engine, Level, MAX_CALLS, Recipe, Server, Session, Sql};
 
 use super::real::{Real, Response};
 

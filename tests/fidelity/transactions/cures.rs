@@ -1,6 +1,6 @@
 //! Partial indexes, indexes on `lower()`, table locks and triggers that are passed over, beside PostgreSQL.
 
-use faultline::services::sql::{Engine, Level, Session, read, read_setup};
+use faultline_sql::{Engine, Level, Session, read, read_setup};
 
 use super::Real;
 use super::clock::say;

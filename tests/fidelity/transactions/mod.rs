@@ -20,7 +20,7 @@ pub(crate) mod schemas;
 pub(crate) mod slips;
 pub(crate) mod verdicts;
 
-use faultline::services::sql::Engine;
+use faultline_sql::Engine;
 
 pub(crate) use real::{Real, Response};
 

@@ -1,6 +1,6 @@
 //! The state of a MySQL session: how it counts rows, and its `@name` variables.
 
-use faultline::engine::Script;
+use faultline_engine::Script;
 
 use super::real::Response;
 use super::real_mysql::RealMySql;

@@ -1,6 +1,6 @@
 //! Placeholders against real prepared statements, and the clauses that only ORMs write.
 
-use faultline::services::sql::{Answer, Engine, Level, Next, Session, read};
+use faultline_sql::{Answer, Engine, Level, Next, Session, read};
 
 use super::real::Real;
 use super::recipes::{Source, compare};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use faultline::services::sql::{Engine, Level, Session};
+use faultline_sql::{Engine, Level, Session};
 
 use super::real::{Real, Response};
 use super::recipes::Source;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use faultline::services::sql::{Answer, Engine, Level, Session, read_setup, read_statement};
+use faultline_sql::{Answer, Engine, Level, Session, read_setup, read_statement};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

@@ -1,6 +1,6 @@
 //! Random SQL over a few accounts and their ledger. The values are few, so that sessions collide.
 
-use faultline::services::sql::Engine;
+use faultline_sql::Engine;
 use rand::RngExt;
 use rand_pcg::Pcg64Mcg;
 

@@ -6,7 +6,7 @@ use std::sync::mpsc::{self, Receiver, Sender};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use faultline::services::sql::{Engine, Level, MAX_CALLS, Session};
+use faultline_sql::{Engine, Level, MAX_CALLS, Session};
 
 use super::real_mysql::RealMySql;
 use crate::sql::real_postgres::RealPostgres;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
-use faultline::services::sql::{Answer, Call, Engine, Level, Next, Recipe, Session, read};
+use faultline_sql::{Answer, Call, Engine, Level, Next, Recipe, Session, read};
 
 use super::comparison::{Answers, Comparison, Difference, confirmed};
 use super::real::Real;

@@ -3,7 +3,7 @@
 //! A rival holds a lock, so that the call stops half way. It looks at what the call has locked and
 //! committed by then, changes a row, and lets it go on.
 
-use faultline::services::sql::{
+use faultline_sql::{
     Answer, Call, Engine, Level, Next, Recipe, Server, Session, read, read_statement,
 };
 

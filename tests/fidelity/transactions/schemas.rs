@@ -1,6 +1,6 @@
 //! Definitions as dumps and ORMs write them. The real server gets all of them, also those that the model passes over.
 
-use faultline::services::sql::{Engine, Level, read};
+use faultline_sql::{Engine, Level, read};
 
 use super::Real;
 use super::recipes::{Source, compare};

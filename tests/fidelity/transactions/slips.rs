@@ -4,7 +4,7 @@
 
 use std::fs;
 
-use faultline::services::sql::{Engine, Level, Session, read};
+use faultline_sql::{Engine, Level, Session, read};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

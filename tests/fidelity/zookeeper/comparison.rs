@@ -5,7 +5,7 @@ use std::io::{ErrorKind, Read, Write};
 use std::net::{Ipv4Addr, Shutdown, TcpStream};
 use std::time::Duration;
 
-use faultline::services::zookeeper::{
+use faultline_kernel::services::zookeeper::{
     ConnectionId, Reply, Request, Server, SessionId, State, Timeouts, ToClient, ToServer, Zxid,
 };
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use faultline::services::zookeeper::{
+use faultline_kernel::services::zookeeper::{
     Code, CreateMode, Data, Done, EventType, Op, Path, Reply, Request, SessionId, Stat, ToClient,
     ToServer, WatchedEvent, Zxid,
 };

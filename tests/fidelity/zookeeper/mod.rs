@@ -5,7 +5,7 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use faultline::services::zookeeper::{ConnectionId, Request, SetWatches, ToServer, Zxid};
+use faultline_kernel::services::zookeeper::{ConnectionId, Request, SetWatches, ToServer, Zxid};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

@@ -1,6 +1,6 @@
 //! Random requests, mostly sensible, over few nodes, so that they meet.
 
-use faultline::services::zookeeper::{
+use faultline_kernel::services::zookeeper::{
     ANY_VERSION, CreateMode, Data, Op, Path, Request, SetWatches, State, Zxid,
 };
 use rand::RngExt;

@@ -4,7 +4,7 @@ mod pointer;
 mod tab;
 mod target;
 
-use faultline::page::view::browser;
+use faultline::page::browser;
 use gloo::utils::{document, history, window};
 use js_sys::{Date, Reflect};
 pub(crate) use target::*;

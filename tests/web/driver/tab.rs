@@ -2,8 +2,9 @@
 
 use std::cell::{Cell, RefCell};
 
-use faultline::page::view::app::{App, AppProps};
-use faultline::page::view::{browser, memory, take_over};
+use faultline::page::app::{App, AppProps};
+use faultline::page::saved::local_storage;
+use faultline::page::{browser, take_over};
 use gloo::utils::{body, document, document_element, head, history, window};
 use js_sys::{Function, Promise};
 use wasm_bindgen::JsValue;
@@ -29,7 +30,7 @@ pub(super) async fn clear() {
     if !IS_PREPARED.replace(true) {
         Function::new_no_args(SURROUNDINGS).call0(&JsValue::NULL).unwrap();
         body().insert_adjacent_html("afterbegin", "<div id='page'></div>").unwrap();
-        memory::keep_when_left();
+        local_storage::keep_when_left();
         load_styles().await;
     }
     close().await;
@@ -60,7 +61,7 @@ pub(super) async fn close() {
 
 /// Starts the app as a load does: from the storage and the address.
 pub(super) async fn load() {
-    let state = memory::opening();
+    let state = local_storage::opening();
     take_over(&state);
     let root = document().get_element_by_id("page").unwrap();
     APP.set(Some(Renderer::with_root_and_props(root, yew::props!(AppProps { state })).render()));

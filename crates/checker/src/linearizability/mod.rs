@@ -17,7 +17,6 @@
 use std::collections::BTreeMap;
 
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod compiled;
 mod history;
 mod model;

@@ -14,17 +14,14 @@ pub struct Map {
     pub y: Vec<u64>,
     /// The outcomes, with a row for each value in `y` and a column for each value in `x`.
     pub endings: Vec<Vec<Ending>>,
+    /// The row and column of each cell in which a fault of the run does not happen.
+    pub gaps: Vec<(usize, usize)>,
 }
 
 impl Map {
     pub fn of(run: &Timeline, x: &Sweep, y: &Sweep) -> Map {
-        Map::with_gaps(run, x, y).0
-    }
-
-    /// Computes the map, and lists the row and column of each cell in which a fault of `run` does not happen.
-    #[doc(hidden)]
-    pub fn with_gaps(run: &Timeline, x: &Sweep, y: &Sweep) -> (Map, Vec<(usize, usize)>) {
-        let mut map = Map { x: x.grid(COLUMNS), y: y.grid(ROWS), endings: Vec::new() };
+        let mut map =
+            Map { x: x.grid(COLUMNS), y: y.grid(ROWS), endings: Vec::new(), gaps: Vec::new() };
         let mut gaps = Vec::new();
         for (row, &of_y) in map.y.iter().enumerate() {
             let ending = |(column, &of_x): (usize, &u64)| {
@@ -41,7 +38,7 @@ impl Map {
             };
             map.endings.push(map.x.iter().enumerate().map(ending).collect());
         }
-        (map, gaps)
+        Map { gaps, ..map }
     }
 }
 
@@ -57,8 +54,8 @@ mod tests {
         let run = Script::parse(text).unwrap().play().timeline;
         let all = Sweep::all(&run);
         let workers = all.iter().find(|sweep| sweep.dial.name(&run) == "workers").unwrap();
-        let (map, gaps) = Map::with_gaps(&run, &all[0], workers);
-        assert!(!gaps.is_empty() && gaps.iter().all(|(row, _)| map.y[*row] < 3));
+        let Map { y, gaps, .. } = Map::of(&run, &all[0], workers);
+        assert!(!gaps.is_empty() && gaps.iter().all(|(row, _)| y[*row] < 3));
     }
 
     #[test]

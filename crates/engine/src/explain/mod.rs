@@ -3,9 +3,7 @@
 
 pub mod compare;
 pub mod cures;
-#[doc(hidden)]
 pub mod guilt;
-pub mod lost;
 pub mod map;
 pub mod minimise;
 mod reduce;

@@ -55,18 +55,14 @@ mod tests;
 pub use bounds::{Bounds, Fault, Faults, Timeouts, Way};
 pub use happened::Happened;
 pub use left_out::LeftOut;
-#[doc(hidden)]
 pub use loss::for_good;
 pub use options::SearchOptions;
 pub(crate) use plan::PlannedSearch;
-#[doc(hidden)]
 pub use plan::{Chosen, Finding, OutageHarm, Purpose, SearchPlan};
 pub use random::RandomRuns;
 pub use run::{after_script, at_the_start};
-#[doc(hidden)]
 pub use second_click::{can_click_twice, with_second_click};
 pub use split_question::{Team, leaves_others, tries_any_time};
-#[doc(hidden)]
 pub use workloads::Mistake;
 pub(crate) use workloads::search_for;
 

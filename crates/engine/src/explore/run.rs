@@ -84,7 +84,6 @@ impl Found {
     }
 
     /// Writes the run as a minimised script that still breaks `law`.
-    #[doc(hidden)]
     pub fn small_script(
         &self,
         from: &Timeline,
@@ -96,7 +95,6 @@ impl Found {
 
     /// Writes a [small script](Found::small_script) whose faults still end before the search's `deadline`, if it had
     /// one.
-    #[doc(hidden)]
     pub fn small_script_within(
         &self,
         from: &Timeline,

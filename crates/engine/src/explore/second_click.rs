@@ -30,13 +30,11 @@ pub fn with_second_click(mut from: Timeline) -> Option<Timeline> {
 
 impl Timeline {
     /// Tells whether a search from here has a second click.
-    #[doc(hidden)]
     pub fn awaits_second_click(&self) -> bool {
         self.awaits_second_click
     }
 
     /// Tells whether the customer has clicked twice so far.
-    #[doc(hidden)]
     pub fn has_second_click(&self) -> bool {
         can_click_twice(self) && self.world().world().further_given() > 0
     }

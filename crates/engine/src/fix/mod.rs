@@ -20,7 +20,6 @@ use crate::replay::{self, interference};
 use crate::{Script, Timeline};
 
 pub use attack::{FlawedSetup, MistakeAttack};
-#[doc(hidden)]
 pub use laws::{one_by_one, paid};
 pub(crate) use plan::allowed;
 pub use ruling::{Breach, FurtherHarm, FurtherSearch, Grade, Ruling};

@@ -38,7 +38,6 @@ pub fn advice(lang: Lang, run: &Timeline, law: Law) -> Vec<String> {
 }
 
 /// The flaw of a user's worker, as the headline of an explanation names it.
-#[doc(hidden)]
 pub struct WorkerFlaw {
     pub name: Text,
     pub line: u32,

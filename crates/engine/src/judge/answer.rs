@@ -50,7 +50,6 @@ impl Judge {
     }
 
     /// Gives the [`headline`](Judge::headline) in two parts: the answer, and what limits have cut off, if anything.
-    #[doc(hidden)]
     pub fn answer_and_limits(&self, lang: Lang, shown: Option<(&Finding, Law)>) -> [String; 2] {
         let (whole, limits) =
             (self.headline(lang, shown), say::with_cut_off(lang, &self.survey, String::new()));

@@ -35,7 +35,6 @@ use crate::explore::{
 use crate::own_code::program::{Raised, gap, with_clock_for};
 use doubt::SuspectedFlaw;
 
-#[doc(hidden)]
 pub use advice::WorkerFlaw;
 pub use advice::{advice, cannot_tell};
 

@@ -40,9 +40,6 @@ const FORMAT: u8 = 1;
 /// The version of Faultline.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// The versions whose links open without a warning. Add a release's number here when the next one begins.
-const KNOWN_VERSIONS: [&str; 2] = ["0.1.0", VERSION];
-
 /// The maximum length of a link's Base64 text. It fits the largest script, even without compression.
 const MOST_CHARACTERS: usize = MOST_BYTES / 2 * 3;
 
@@ -71,8 +68,6 @@ pub enum LinkError {
     Damaged,
     TooLarge,
     OtherFormat(u8),
-    /// Another version made the link. Its script can be read, but may run differently.
-    OtherVersion(Shared),
 }
 
 impl Shared {
@@ -139,12 +134,7 @@ pub fn unpack(link: &str) -> Result<Shared, LinkError> {
     if format != FORMAT {
         return Err(LinkError::OtherFormat(format));
     }
-    let shared = read(content)?;
-    if KNOWN_VERSIONS.contains(&shared.made_by.as_str()) {
-        Ok(shared)
-    } else {
-        Err(LinkError::OtherVersion(shared))
-    }
+    read(content)
 }
 
 /// Checks that a link is complete; returns the version of its format, and its content.
@@ -236,11 +226,6 @@ impl LinkError {
                 "链接的格式是第 {} 版，当前页面只能读第 {} 版。请刷新页面以获得最新版本。",
                 &[&format.to_string(), &FORMAT.to_string()],
             ),
-            LinkError::OtherVersion(shared) => say(
-                "the link was made by version {}, and this is version {}: the script may run differently",
-                "链接由 Faultline {} 生成，当前版本是 {}：脚本可以播放，但结果可能不一样。",
-                &[&shared.made_by, VERSION],
-            ),
         }
     }
 }
@@ -313,11 +298,7 @@ mod tests {
     #[test]
     fn another_version_is_told_from_damage() {
         assert_eq!(unpack(&framed(9, b"whatever")), Err(LinkError::OtherFormat(9)));
-        let Err(LinkError::OtherVersion(shared)) =
-            unpack(&framed(FORMAT, &content("99.0.0", TEXT.as_bytes())))
-        else {
-            panic!("a later version is no error of another kind");
-        };
+        let shared = unpack(&framed(FORMAT, &content("99.0.0", TEXT.as_bytes()))).unwrap();
         assert_eq!((shared.text.as_str(), shared.made_by.as_str()), (TEXT, "99.0.0"));
     }
 

@@ -93,7 +93,6 @@ pub struct Ending {
 
 impl Candidate {
     /// Lists the assumptions that this candidate's good results depend on.
-    #[doc(hidden)]
     pub fn assumptions(&self) -> Vec<Text> {
         let mut settings = Settings::defaults(self.entry.knobs);
         for Setting { name, value, .. } in &self.set {

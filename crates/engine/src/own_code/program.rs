@@ -30,7 +30,6 @@ pub fn script_of(program: &str) -> String {
 
 /// Returns a script for the program if it needs non-default settings: a clock, or a bank that answers 200 for an unpaid
 /// payment. Banks differ in that answer, and each program is written for one bank.
-#[doc(hidden)]
 pub fn script_that_fits(setup: &Setup) -> Option<String> {
     let program = setup.settings.program_in(Language::Python)?;
     let gap = fails_undisturbed(setup)?.raised;
@@ -48,13 +47,11 @@ pub fn script_that_fits(setup: &Setup) -> Option<String> {
 }
 
 /// Returns the default script for a program, with `settings` added.
-#[doc(hidden)]
 pub fn script_with(program: &str, settings: &[Setting]) -> String {
     script_from(if is_transfer(program) { ONE_TRANSFER } else { ONE_ORDER }, program, settings)
 }
 
 /// Returns the script that runs a program as a transfer, whatever it defines.
-#[doc(hidden)]
 pub fn transfer_script(program: &str, settings: &[Setting]) -> String {
     script_from(ONE_TRANSFER, program, settings)
 }
@@ -67,7 +64,6 @@ fn script_from(opening: &str, program: &str, settings: &[Setting]) -> String {
 }
 
 /// Returns `setup` with the workers' clocks enabled, if a missing clock caused `gap`.
-#[doc(hidden)]
 pub fn with_clock_for(gap: &Raised, setup: &Setup) -> Option<Setup> {
     let mut timed = setup.clone();
     timed.settings.set(TIME_OF_DAY.name, "on").ok()?;
@@ -76,7 +72,6 @@ pub fn with_clock_for(gap: &Raised, setup: &Setup) -> Option<Setup> {
 
 /// Returns the default script for SQL. All calls begin together, on the first engine that the SQL is written for.
 /// The serial check counts, also beside a `never` query.
-#[doc(hidden)]
 pub fn script_of_sql(sql: &str) -> Script {
     let own = catalog::find(wallet::ARENA.id, wallet::OWN).expect("it is in the catalog");
     let with = |engine: &str| {
@@ -128,7 +123,6 @@ pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
 }
 
 /// Judges a finished run of one order without faults, and returns its failure, if any.
-#[doc(hidden)]
 pub fn failure_in(run: &Timeline) -> Option<Failure> {
     if let Some(gap) = gap(run) {
         return Some(Failure { law: Law::EVERY_LINE_IS_SIMULATED, raised: Some(gap) });
@@ -225,7 +219,6 @@ pub fn exception(run: &Timeline, step: usize) -> Option<Raised> {
 }
 
 /// Returns the first thing in a run that is not simulated. What follows it says nothing about the real program.
-#[doc(hidden)]
 pub fn gap(run: &Timeline) -> Option<Raised> {
     reported_error(
         run,
@@ -250,7 +243,6 @@ pub fn cannot_begin(program: &Program) -> Option<Raised> {
 }
 
 /// Returns the error that prevents a setup's Python from starting under its protocol, if any.
-#[doc(hidden)]
 pub fn cannot_begin_in(setup: &Setup) -> Option<Raised> {
     let program = setup.settings.program_in(Language::Python)?;
     let (line, error) = program.trouble_as(setup.entry.knobs.run_transfers())?;

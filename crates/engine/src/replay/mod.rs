@@ -2,7 +2,6 @@
 
 mod cue;
 pub(crate) mod fault;
-#[doc(hidden)]
 pub mod interference;
 pub(super) mod renumber;
 pub mod rerun;
@@ -36,7 +35,6 @@ pub fn replay(old: &Timeline, setup: Setup) -> (Timeline, Vec<Lapse>) {
 }
 
 /// Replays the interferences in `list`, which come from `old`, under `setup`, and plays the run to its end.
-#[doc(hidden)]
 pub fn played_out(old: &Timeline, list: &[Interference], setup: Setup) -> (Timeline, Vec<Lapse>) {
     let (mut new, lapses) = interference::play(old, list, setup, Timing::ByCue);
     new.play_out();
@@ -44,7 +42,6 @@ pub fn played_out(old: &Timeline, list: &[Interference], setup: Setup) -> (Timel
 }
 
 /// Replays like [`played_out`], for at most `steps` after the last fault has ended.
-#[doc(hidden)]
 pub fn played_within(
     old: &Timeline,
     list: &[Interference],
@@ -59,7 +56,6 @@ pub fn played_within(
 /// Replays a run after the user has changed its faults or its setup. If `old` was showing its result, the new run shows
 /// the new result. Otherwise the new run is positioned at the same time, with its later steps already played. It is
 /// left unfinished only if it has no faults or manual steps, has no result yet, and `old` was at its last step.
-#[doc(hidden)]
 pub fn revised(old: &Timeline, list: &[Interference], setup: Setup) -> (Timeline, Vec<Lapse>) {
     if old.looks_decided() {
         let (mut new, lapses) = played_out(old, list, setup);

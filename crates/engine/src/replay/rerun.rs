@@ -24,9 +24,6 @@ pub struct Breach {
     pub time: Span,
 }
 
-/// The released name of [`StepBudget`].
-pub use StepBudget as Effort;
-
 /// The number of steps that are left for replays, while a run is shortened or explained. All replays share it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StepBudget {

@@ -152,7 +152,6 @@ impl Branch {
     }
 
     /// Advances `world` from its state after step `from` to its state after step `to`.
-    #[doc(hidden)]
     pub fn replay(&self, world: &mut Simulation, from: usize, to: usize) {
         for number in from..to {
             let rng = &mut self.seed.rng(number as u64);
@@ -231,7 +230,6 @@ impl Branch {
 
     /// Returns a record and caches it individually. A picture of the whole run needs a few records from each of many
     /// blocks, and not all of those blocks fit in the cache.
-    #[doc(hidden)]
     pub fn cached_record(&self, step: usize) -> Option<Rc<StepRecord>> {
         let [newer, older] = &mut *self.singles.borrow_mut();
         if !newer.contains_key(&step) {

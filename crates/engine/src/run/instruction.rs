@@ -44,7 +44,6 @@ impl Instruction {
 
     /// Returns whether `made`, a learner's fault or turn, matches this instruction apart from details such as the
     /// length of a delay.
-    #[doc(hidden)]
     pub fn is_met_by(&self, made: Action) -> bool {
         use Action::{Crash, CrashSending, Delay, Drop, Duplicate, Fire};
         let Instruction::Do(asked) = *self else { return false };

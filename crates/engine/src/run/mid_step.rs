@@ -9,7 +9,6 @@ use super::timeline::Timeline;
 impl Timeline {
     /// Lists the points within `step` at which a crash has a different effect than a crash before or after the step.
     /// Each point is a value for the `sends` of [`Action::CrashSending`].
-    #[doc(hidden)]
     pub fn crash_points(&self, step: usize) -> Vec<u16> {
         match self.record(step) {
             Some(record) if !is_fault_or_repair(record.step.action) => {
@@ -35,7 +34,6 @@ impl Timeline {
     }
 
     /// Finds the step of this branch in which a crash strikes, given the step `armed` that armed it.
-    #[doc(hidden)]
     pub fn strikes_at(&self, armed: usize) -> Option<usize> {
         let node = self.armed_node(armed)?;
         let mut crashes = self.index().mid_step_crashes().iter();

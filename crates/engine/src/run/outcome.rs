@@ -29,7 +29,6 @@ pub fn is_precursor(law: Law) -> bool {
 
 impl Timeline {
     /// Finds the first breach that harms a customer and from which the run has not recovered by `step`.
-    #[doc(hidden)]
     pub fn first_damage(&self, step: usize) -> Option<(Law, usize)> {
         let mut breaks = self.index().standing_breaks(step);
         breaks.find(|(law, _)| !is_precursor(*law)).map(|(law, at)| (*law, *at as usize))
@@ -37,7 +36,6 @@ impl Timeline {
 
     /// Finds what the run has wasted up to `step`.
     /// Returns `None` if the wasting node went down or was paused meanwhile.
-    #[doc(hidden)]
     pub fn waste(&self, step: usize) -> Option<Waste> {
         let index = self.index();
         let waste = (self.world().dialect().waste)(&EventLog {
@@ -53,7 +51,6 @@ impl Timeline {
     }
 
     /// Lists the laws that are broken at the current step, the most serious first, each with the step that broke it.
-    #[doc(hidden)]
     pub fn broken(&self) -> Vec<(Law, u32)> {
         if self.index().standing_breaks(self.position()).next().is_none() {
             return Vec::new();
@@ -62,7 +59,6 @@ impl Timeline {
     }
 
     /// Chooses the broken law that the verdict is about, with the step that broke it. Every explanation leads with it.
-    #[doc(hidden)]
     pub fn headline_law(&self) -> Option<(Law, u32)> {
         let breaks = self.broken();
         // Prefer any other law, because two lock holders alone lose no money.
@@ -77,7 +73,6 @@ impl Timeline {
     }
 
     /// Tells whether a customer, a node or an account still waits for something at the current step.
-    #[doc(hidden)]
     pub fn is_unsettled(&self) -> bool {
         let score = self.world().score();
         score.books.payments.iter().any(|payment| payment.settlement == Settlement::Open)
@@ -87,14 +82,12 @@ impl Timeline {
 
     /// Tells whether the run is unsettled, or a customer has given up although no law is broken. Such a run has not
     /// ended well.
-    #[doc(hidden)]
     pub fn lacks_a_result(&self) -> bool {
         self.is_unsettled() || self.has_unanswered_customer() && self.broken().is_empty()
     }
 
     /// Lists the machines that are still paused when the run looks decided, with no resume to come.
     /// They could still do harm if resumed.
-    #[doc(hidden)]
     pub fn left_paused(&self) -> Vec<NodeId> {
         let later = &self.branch().log()[self.position()..];
         let stays_paused = |node: &NodeId| {
@@ -107,7 +100,6 @@ impl Timeline {
     }
 
     /// Tells whether a request has left something open that nothing will settle by itself.
-    #[doc(hidden)]
     pub fn is_stuck(&self) -> bool {
         let is_asked = self
             .world()
@@ -119,7 +111,6 @@ impl Timeline {
     }
 
     /// Tells whether a customer waits for an answer, or has given up.
-    #[doc(hidden)]
     pub fn has_unanswered_customer(&self) -> bool {
         self.world()
             .books()
@@ -136,13 +127,11 @@ impl Timeline {
     }
 
     /// Plays on until nothing more changes, and returns the most serious law that is broken then.
-    #[doc(hidden)]
     pub fn play_out(&mut self) -> Option<Law> {
         self.play_out_within(MOST_STEPS)
     }
 
     /// Plays on like [`Timeline::play_out`], for at most `steps` after the last fault has ended.
-    #[doc(hidden)]
     pub fn play_out_within(&mut self, steps: usize) -> Option<Law> {
         PlayOut::begin(self, steps).go_on(self, usize::MAX);
         self.broken().first().map(|(law, _)| *law)
@@ -150,7 +139,6 @@ impl Timeline {
 
     /// Returns the step that broke the most serious safety law, or else the current step. A blocked run is easiest to
     /// understand at its end.
-    #[doc(hidden)]
     pub fn telling_step(&self) -> usize {
         let damage = self.broken().into_iter().find(|(law, _)| !law.is_of_the_end);
         damage.map_or(self.position(), |(_, step)| step as usize)

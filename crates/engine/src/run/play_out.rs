@@ -7,7 +7,6 @@ const WAITING: usize = 4;
 
 /// The progress of a run towards its end. An endless run ends at a step limit.
 #[derive(Clone, Copy)]
-#[doc(hidden)]
 pub struct PlayOut {
     /// The number of steps allowed after the last fault has ended. `None` once these steps have begun.
     steps_after_faults: Option<usize>,

@@ -91,7 +91,6 @@ impl Timeline {
     }
 
     /// Copies the current branch up to a step, as a run of its own.
-    #[doc(hidden)]
     #[must_use]
     pub fn until(&self, step: usize) -> Timeline {
         let mut trunk = self.branch().fork(self.current, step);
@@ -178,13 +177,11 @@ impl Timeline {
         director.is_idle() && is_so() && director.leaves_alone(&self.world)
     }
 
-    #[doc(hidden)]
     pub fn slow_wires(&self) -> Vec<Slow> {
         self.branch().director(self.position).slow.wires.clone()
     }
 
     /// Tells whether no rule is planned, and no fault waits for its end.
-    #[doc(hidden)]
     pub fn is_undisturbed_from_here(&self) -> bool {
         self.branch().director(self.position).is_idle()
     }
@@ -205,7 +202,6 @@ impl Timeline {
 
     /// Lists the next steps without taking them. After the branch's last step, the list ends where a rule is due, and
     /// ignores rules that an event would trigger.
-    #[doc(hidden)]
     pub fn steps_ahead(&self) -> impl Iterator<Item = Step> {
         let recorded = self.branch().log()[self.position..].iter().map(|entry| entry.step);
         let (mut world, mut now) = (None, self.index().time(self.len()));
@@ -225,7 +221,6 @@ impl Timeline {
     }
 
     /// Tells whether a link has just healed by itself, and the next one heals at the same moment.
-    #[doc(hidden)]
     pub fn is_mending(&self) -> bool {
         let heals = |action| matches!(action, Action::Heal(..));
         self.position == self.len()

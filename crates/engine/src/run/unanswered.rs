@@ -17,7 +17,6 @@ const BOOKED_TWICE: Text = Text::new("booked twice by a bank", "有银行重复�
 
 impl Timeline {
     /// Returns `law` with its breach text adjusted to what is still wrong at the current step.
-    #[doc(hidden)]
     pub fn as_it_stands(&self, law: Law) -> Law {
         let is_repeated =
             || self.world().books().payments.iter().any(|payment| payment.times() > 1);

@@ -18,19 +18,16 @@ pub struct Undone {
 
 impl Undone {
     /// Returns whether the instruction can no longer be executed, as of the run's current step.
-    #[doc(hidden)]
     pub fn is_final(&self, run: &Timeline) -> bool {
         self.refused.is_some() || run.is_quiet()
     }
 
-    #[doc(hidden)]
     pub fn is_of(&self, rule: &Rule) -> bool {
         self.line == rule.line && self.instruction == rule.instruction
     }
 
     /// Returns whether the instruction is still pending, and another run executed it only after its damage. `aftermath`
     /// is that run's [`Timeline::aftermath`].
-    #[doc(hidden)]
     pub fn is_excused_by(&self, aftermath: &[Undone]) -> bool {
         self.refused.is_none() && aftermath.iter().any(|late| late.instruction == self.instruction)
     }
@@ -44,7 +41,6 @@ impl Timeline {
     }
 
     /// Lists the faults that are still pending when the first law breaks, and that are executed later.
-    #[doc(hidden)]
     pub fn aftermath(&self) -> Vec<Undone> {
         let Some(broken) = self.index().breaks().iter().map(|(_, step)| *step).min() else {
             return Vec::new();

@@ -6,7 +6,6 @@ use crate::run::instruction::{Move, Until};
 impl Script {
     /// Removes from this changed script whatever waits for the damage of the original, `written`: a lesson's last stop,
     /// and faults that happened only after a law had broken. Any other fault that never happens is still reported.
-    #[doc(hidden)]
     pub fn without_aftermath_of(mut self, written: &Script) -> Script {
         let mut played = self.play();
         if let Some(halt) = &played.error

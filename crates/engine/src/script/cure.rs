@@ -50,7 +50,6 @@ impl Script {
     }
 
     /// Returns a copy of this script for each `cure or` line, with that alternative as its only cure.
-    #[doc(hidden)]
     pub fn with_other_cures(&self) -> impl Iterator<Item = Script> {
         let changes = self.task.cure.iter().flat_map(|cure| &cure.changes);
         changes.filter(|it| matches!(it, Change::Or(_))).map(|change| {
@@ -110,7 +109,6 @@ impl Cure {
 
 impl Change {
     /// Returns the change without its `or`.
-    #[doc(hidden)]
     pub fn itself(&self) -> &Change {
         if let Change::Or(change) = self { change } else { self }
     }

@@ -11,7 +11,6 @@ mod aftermath;
 mod cure;
 mod error;
 mod expectation;
-#[doc(hidden)]
 pub mod fix_it;
 mod moves;
 mod names;
@@ -45,20 +44,14 @@ use crate::run::timeline::Timeline;
 pub(crate) use cure::changed;
 pub use cure::{Change, Cure};
 pub use error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
-#[doc(hidden)]
 pub use fix_it::{Fix, FixIt, FixableScript};
-#[doc(hidden)]
 pub use names::PartNames;
-#[doc(hidden)]
 pub use omission::Omission;
 pub use perform::{Found, Halt, LawReport, Performance, Unmet, judge};
-#[doc(hidden)]
 pub use show::Show;
 pub use spelling::words;
 pub use task::{About, Choice, Part, Question, Task};
-#[doc(hidden)]
 pub use try_kind::TryKind;
-#[doc(hidden)]
 pub use variation::{Variation, VariationUse};
 pub use view::View;
 pub use vocabulary::{Vocabulary, nearest};

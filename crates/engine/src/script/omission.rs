@@ -24,7 +24,6 @@ pub struct Omission {
 impl Script {
     /// Lists the interferences of `first`, this script's first run, that the finished run `cured` omits.
     /// Ignores rules that are triggered by the damage, which a cure should prevent.
-    #[doc(hidden)]
     pub fn omissions(&self, first: &Timeline, cured: &Timeline) -> Vec<Omission> {
         let is_replayed = self.replays_faults();
         let omission = |made: Interference, is_leak: bool| Omission {

@@ -52,7 +52,6 @@ impl Script {
 
     /// Adds `replay faults` to the printed script of a run, if a cure would need it. Leaves a text that somebody has
     /// written, or that has a cure, as it is.
-    #[doc(hidden)]
     pub fn for_editing(mut text: String) -> String {
         let Ok(script) = Script::parse(&text) else { return text };
         let mut ruled = script.rules.iter().map(|rule| &rule.instruction);
@@ -75,7 +74,6 @@ impl Script {
     }
 
     /// Plays the cured run, with one stop for each move below `cure`. Returns `None` if there is no cure.
-    #[doc(hidden)]
     pub fn play_cure(&self) -> Option<Performance> {
         let (cure, cured) = (self.task.cure.as_ref()?, self.cured_by_rules()?);
         let start = if self.replays_faults() { self.replay(cure) } else { cured.timeline() };

@@ -18,7 +18,6 @@ pub(super) struct RunText<'t> {
 
 impl Script {
     /// Reads a script's first run, and each `then run` as a script of its own.
-    #[doc(hidden)]
     pub fn parse_with_sequels(text: &str) -> Result<(Script, Vec<Script>), ScriptErrors> {
         super::parse::parse(text, None, &[]).map(|(first, sequels)| (first.script, sequels))
     }

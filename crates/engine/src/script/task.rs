@@ -257,7 +257,6 @@ pub(super) fn moment_line(mut phrase: Phrase<'_, '_>) -> Result<Lined<Until>, Sc
 
 impl Vocabulary {
     /// Writes the line that names a question's moment.
-    #[doc(hidden)]
     pub fn judged(&self, moment: Until) -> String {
         match moment {
             Until::Happens(anchor) => format!("judged when {}", self.anchor(&anchor)),

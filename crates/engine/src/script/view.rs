@@ -17,11 +17,9 @@ pub enum View {
 }
 
 impl View {
-    #[doc(hidden)]
     pub const ALL: [View; 3] = [View::Stage, View::Both, View::Timeline];
 
     /// Returns the view's name in scripts and style sheets.
-    #[doc(hidden)]
     pub const fn name(self) -> &'static str {
         match self {
             View::Stage => "stage",
@@ -32,7 +30,6 @@ impl View {
 
     /// Finds the `view` line in a script's text. It does not affect the run, so a [`Script`](super::Script) does not
     /// store it.
-    #[doc(hidden)]
     pub fn of_script(text: &str) -> Option<View> {
         let lines = sequel::split(text).swap_remove(0).lines;
         View::read(lines.iter().map(Line::words).rfind(|line| line.peek_text() == "view")?).ok()

@@ -75,7 +75,6 @@ pub struct DiagramWords {
     pub timer_ended: &'static str,
     pub by_hand: &'static str,
     /// The label of an event that was written durably.
-    #[doc(hidden)]
     pub on_disk: &'static str,
 
     pub message: &'static str,

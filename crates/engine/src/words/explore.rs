@@ -10,9 +10,6 @@ use super::text::fill;
 use super::{Lang, Text, say};
 use crate::explore::{Bounds, Fault, Faults, Happened, LeftOut, Progress, Way};
 
-#[allow(deprecated)]
-pub use super::compat::{bounds, broken, broken_without_time, holds, proved, states, unfinished};
-
 pub fn fault_title(lang: Lang, fault: Fault) -> &'static str {
     match fault {
         Fault::Crash => Text::new("crash a process", "进程崩溃"),

@@ -1,31 +1,20 @@
 //! The user-facing text in every language: the page's labels, and sentences about steps, events and laws.
 
-#[doc(hidden)]
 pub mod anomaly;
 pub mod compare;
-mod compat;
 pub mod diagram;
 pub mod experiment;
 pub mod explore;
-#[doc(hidden)]
 pub mod fix;
-#[doc(hidden)]
 pub mod gesture;
-#[doc(hidden)]
 pub mod grid;
 pub mod narrate;
-#[doc(hidden)]
 pub mod repair;
 pub mod report;
-#[doc(hidden)]
 pub mod rush;
-#[doc(hidden)]
 pub mod stage;
-#[doc(hidden)]
 pub mod survey;
-#[doc(hidden)]
 pub mod terms;
-#[doc(hidden)]
 pub mod transcript;
 pub mod trials;
 pub mod ui;
@@ -37,14 +26,12 @@ use text::is_chinese;
 pub use ui::Ui;
 
 /// Puts values into a sentence that is given in both languages.
-#[doc(hidden)]
 pub fn say(lang: Lang, en: &'static str, zh: &'static str, values: &[&str]) -> String {
     text::fill(Text::new(en, zh).say(lang), values)
 }
 
 /// Returns the first pair of a Chinese character and an adjacent Latin letter or digit, if any. The style guide
 /// requires a space between them.
-#[doc(hidden)]
 pub fn unspaced(text: &str) -> Option<String> {
     let is_latin = |one: char| one.is_ascii_alphanumeric();
     let pairs = text.chars().zip(text.chars().skip(1));

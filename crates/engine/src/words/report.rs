@@ -24,7 +24,6 @@ pub fn incident_report(lang: Lang, timeline: &Timeline) -> String {
 
 /// Formats the report with an explanation instead of the events.
 /// Each of the explanation's `sentences` comes with its step.
-#[doc(hidden)]
 pub fn explained_report(
     lang: Lang,
     timeline: &Timeline,

@@ -85,7 +85,6 @@ pub const ENVELOPE: Text = Text::new("Envelope from {} to {}", "{} 发给 {} 的
 pub const WIRE: Text = Text::new("Wire between {} and {}", "{} 与 {} 之间的连线");
 pub const IS_CUT: Text = Text::new(", cut from {} to {}", "，{} 到 {} 已切断");
 pub const PAUSE: Text = Text::new("Pause", "暂停");
-#[doc(hidden)]
 pub const PAUSE_FOR_GOOD: Text = Text::new("Pause for good", "一直暂停");
 pub const PAUSE_FOR: Text = Text::new("Pause {}", "暂停 {}");
 pub const RESUME: Text = Text::new("Resume", "恢复");

@@ -10,7 +10,6 @@ const NOT_SERIAL: Text =
     Text::new("No serial order gives this result.", "任何串行顺序都得不到这个结果。");
 
 /// Follows the statements of a run's first `steps` steps. Returns `None` for a run without SQL.
-#[doc(hidden)]
 pub fn up_to(run: &Timeline, steps: usize) -> Option<Transcript> {
     let (setup, start) = (run.setup(), run.branch().world(0));
     let log = (0..).zip(run.branch().log()).take(steps);

@@ -7,42 +7,15 @@ use super::narrate::{capitalised, instruction_phrase, message_phrase, news, span
 use super::text::{fill, labelled};
 use super::{Lang, Text};
 use crate::catalog::Arena;
-use crate::explain::lost::WAYS;
 use crate::explain::map::Map;
 use crate::explain::what_if::{Dial, Ending, FOR_GOOD, Stretch, Sweep};
 use crate::figure::{self, Kind};
 use crate::{Instruction, Timeline};
 
 /// The remark on a run that breaks no law, but in which somebody still waits.
-#[doc(hidden)]
 pub const UNSETTLED: Text = Text::new("not settled yet", "尚无最终结果");
 const LACKS_A_FAULT: Text = Text::new("a fault did not happen here", "有故障在这里没有发生");
 const STILL_PAUSED: Text = Text::new("a machine is still paused", "有机器仍处于暂停状态");
-pub const WHEN_LOST: Text = Text::new("When was it lost?", "从哪一步起无法挽回？");
-pub const NOT_AT_ONCE: Text = Text::new(
-    "It was lost little by little, in no single step.",
-    "不是哪一步决定的，而是逐步走向这个结果。",
-);
-
-pub fn of_each_step(lang: Lang) -> String {
-    let text = Text::new(
-        "Step by step: how many of {} ways to go on from there end badly.",
-        "逐步统计：从每一步继续 {} 次，有多少次会出事。",
-    );
-    fill(text.say(lang), &[&WAYS.to_string()])
-}
-
-/// Describes the step that decided a breach. `before` and `after` count the sampled continuations that break `law`,
-/// starting before and after that step.
-pub fn decided(lang: Lang, law: Law, before: u32, after: u32) -> String {
-    let text = Text::new(
-        "This step decided it: {}. Going on from the step before, with no further fault, {} of {} runs end like this; from \
-         here, {}.",
-        "这一步决定了结果：{}。不再出新的故障时，从前一步继续，{}/{} 次会这样；从这一步继续，{} 次。",
-    );
-    let [before, after, ways] = [before, after, WAYS].map(|count| count.to_string());
-    fill(text.say(lang), &[law.breach.say(lang), &before, &ways, &after])
-}
 
 /// Formats a parameter with its value, such as `Lease: 30 s` or `How long to pause worker-a: 40 s`.
 pub fn title(lang: Lang, names: &[String], which: &Dial, at: u64) -> String {
@@ -93,7 +66,6 @@ pub fn range(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
 }
 
 /// Names the values that were tried: `Tried 2, 3, 4`, or `Tried 26 values from 100 ms to 10 min`.
-#[doc(hidden)]
 pub fn tried(lang: Lang, sweep: &Sweep) -> String {
     let mut values: Vec<String> = sweep.tried().map(|at| value(lang, &sweep.dial, at)).collect();
     values.dedup();
@@ -116,7 +88,6 @@ pub fn ending(lang: Lang, arena: &Arena, ending: &Ending) -> String {
 }
 
 /// Describes the ending of `stretch`, and how it differs from other ranges whose payments end the same way.
-#[doc(hidden)]
 pub fn ending_among(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
     let (summary, broken) = (ending(lang, sweep.arena, stretch.ending), &stretch.ending.broken);
     let mut alike = sweep.stretches();
@@ -134,26 +105,13 @@ pub fn ending_among(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
 
 /// Builds the figure that shows the ending for each combination of two parameters.
 pub fn map(lang: Lang, title: &str, run: &Timeline, dials: [&Dial; 2], map: &Map) -> figure::Map {
-    map_with_gaps(lang, title, run, dials, map, &[])
-}
-
-/// Builds the figure of [`map`], and marks the [cells that lack a fault](Map::with_gaps).
-#[doc(hidden)]
-pub fn map_with_gaps(
-    lang: Lang,
-    title: &str,
-    run: &Timeline,
-    dials: [&Dial; 2],
-    map: &Map,
-    gaps: &[(usize, usize)],
-) -> figure::Map {
     let names = run.world().names();
     let mut kinds: Vec<Kind> = Vec::new();
     let mut kind = |row: usize, column: usize| {
         let of = &map.endings[row][column];
         let mut kind =
             Kind { name: ending(lang, run.setup().entry.arena, of), is_good: of.broken.is_empty() };
-        if kind.is_good && gaps.contains(&(row, column)) {
+        if kind.is_good && map.gaps.contains(&(row, column)) {
             kind = Kind { name: LACKS_A_FAULT.say(lang).into(), is_good: false };
         }
         let known = kinds.iter().position(|known| *known == kind);

@@ -3,7 +3,6 @@
 mod preconditions;
 mod quiescence;
 
-#[doc(hidden)]
 pub use quiescence::LONGEST_ROUND;
 
 use std::hash::{Hash, Hasher};
@@ -90,7 +89,6 @@ impl<P: Protocol> World<P> {
 
     /// Assembles another world of the same protocol. `flights` must yield each link's messages in order, and `open`
     /// lists the commands that have not been given.
-    #[doc(hidden)]
     pub fn with_parts(
         &self,
         nodes: Vec<NodeOf<P>>,
@@ -140,7 +138,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the workload command or further command with the number `nth`, and the node that receives it.
-    #[doc(hidden)]
     pub fn command(&self, nth: u16) -> Option<(NodeId, P::Command)> {
         match Action::Command(nth).further() {
             Some(further) => self.protocol.further_commands().get(further).cloned(),
@@ -149,13 +146,11 @@ impl<P: Protocol> World<P> {
     }
 
     /// Marks a command as not given, so that a search gives it again. The nodes' states do not change.
-    #[doc(hidden)]
     pub fn reopen(&mut self, nth: u16) {
         self.state.given[usize::from(nth)] = false;
     }
 
     /// Counts the further commands that were given.
-    #[doc(hidden)]
     pub fn further_given(&self) -> usize {
         self.state.given.len() - self.protocol.commands().len()
     }
@@ -175,7 +170,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the next step if nobody interferes: the first of the deliveries and timers that are due soonest.
-    #[doc(hidden)]
     pub fn ordinary_step(&self) -> Option<Step> {
         let wait = self.horizon()?;
         Some(Step { wait, action: *self.due_within(wait).first()? })

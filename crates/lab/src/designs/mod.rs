@@ -104,12 +104,6 @@ impl Designs {
         let table = tables::ALL.into_iter().find(|table| table.chapter == chapter)?;
         Some(Designs { table, cells: Vec::new() })
     }
-
-    /// Accepts the command of an older page, which asks for an experiment named `designs/CHAPTER`.
-    pub(super) fn from_experiment(command: &Command) -> Option<Designs> {
-        let Command::Experiment(name) = command else { return None };
-        Designs::of(name.strip_prefix("designs/")?)
-    }
 }
 
 impl Job for Designs {

@@ -78,7 +78,8 @@ fn button(lang: Lang, label: Text, command: Command) -> Button {
 
 /// Creates the primary button, Why?, for the sheet's run with the number `run`.
 fn why_button(lang: Lang, law: Law, run: u32) -> Button {
-    Button { run, primary: true, ..button(lang, WHY, Command::Why(law.name.into())) }
+    let (label, explains) = (WHY.say(lang).into(), Some(law.name.into()));
+    Button { label, explains, run, primary: true, ..Button::default() }
 }
 
 fn question(bounds: Bounds, laws: &[Law]) -> Question {

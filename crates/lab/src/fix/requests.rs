@@ -226,7 +226,7 @@ mod tests {
 
     use super::*;
     use crate::message::FromWorker;
-    use crate::{Answer, Ask, Command, Runner, Shown};
+    use crate::{Ask, Command, Report, Runner, Shown};
 
     fn lesson() -> &'static str {
         faultline_lessons::scripts::find("the-lock-that-expired").unwrap().text
@@ -259,8 +259,8 @@ mod tests {
             told.extend(runner.work(|| 0.0));
         }
         let [fix, sheet] = &told[..] else { panic!("{told:?}") };
-        assert_eq!((grade(fix), Answer::read(fix)), (Some(Grade::Broken), None));
-        assert_eq!((Answer::read(sheet).unwrap().number, read(sheet)), (1, None));
+        assert_eq!((grade(fix), Report::read(fix)), (Some(Grade::Broken), None));
+        assert_eq!((Report::read(sheet).unwrap().number, read(sheet)), (1, None));
     }
 
     #[test]

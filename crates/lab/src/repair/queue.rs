@@ -91,7 +91,7 @@ mod tests {
 
     /// Returns all reports on `asks`. Each look at the clock takes `tick_ms`.
     fn reports(asks: &[String], tick_ms: f64) -> Vec<RepairReport> {
-        let (mut runner, now, mut reports) = (Runner::for_page(), Cell::new(0.0), Vec::new());
+        let (mut runner, now, mut reports) = (Runner::default(), Cell::new(0.0), Vec::new());
         for ask in asks {
             assert_eq!(runner.ask(ask), None);
         }

@@ -14,16 +14,20 @@ use faultline_engine::words::{Lang, Text};
 use faultline_engine::{Timeline, catalog};
 
 use super::ask::{Ask, Command, Goal};
-use super::designs::Designs;
 use super::experiment;
 use super::explore::{self, Search};
 use super::filled::Filled;
 use super::grid::Grid;
 use super::history::History;
-use super::message::ToWorker;
+use super::message::{OUTDATED, ToWorker};
 use super::sheet::{Place, Sheet, Tone};
-use super::table::Table;
 use tasks::Task;
+
+/// What the user is told if the page and the worker are of different versions.
+pub const UPDATED: Text = Text::new(
+    "The page has been updated. Please reload it; nothing is lost.",
+    "页面已更新。请重新加载，不会丢失任何内容。",
+);
 
 /// A job that shows its progress and its result on a sheet.
 pub trait Job {
@@ -70,20 +74,15 @@ pub struct Runner {
 
 impl Default for Runner {
     fn default() -> Runner {
-        Runner { tasks: tasks::by_priority(crate::compat::job_for) }
+        Runner { tasks: tasks::by_priority() }
     }
 }
 
 impl Runner {
-    /// Creates a runner without the sheets of `compat`, so that their code is not linked into the worker.
-    #[doc(hidden)]
-    pub fn for_page() -> Runner {
-        Runner { tasks: tasks::by_priority(job_for) }
-    }
-
     /// Handles a request. Returns the immediate answer, if any.
     pub fn ask(&mut self, text: &str) -> Option<String> {
-        match ToWorker::read(text)? {
+        let Some(message) = ToWorker::read(text) else { return Some(OUTDATED.into()) };
+        match message {
             ToWorker::RunText(ask) => Some(ask.text()),
             message => self.tasks.iter_mut().find_map(|task| task.receive(&message)),
         }
@@ -100,10 +99,7 @@ impl Runner {
     }
 }
 
-pub(crate) fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
-    if let Some(designs) = Designs::from_experiment(&ask.command) {
-        return Box::new(designs);
-    }
+fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
     let Some(asked) = ask.runs.first() else { return Box::new(Trouble::Unknown) };
     let Some(run) = replay(&asked.script) else { return Box::new(Trouble::Unreadable) };
     let arena = run.setup().entry.arena;
@@ -111,7 +107,6 @@ pub(crate) fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
         Command::History => Box::new(History::of(&run)),
         Command::Experiments => Box::new(experiment::Menu),
         Command::Experiment(name) => experiment::begin(name, arena),
-        Command::Table => Box::new(Table::of(arena, ask.runs.len()).with_faults_of(run)),
         Command::Grid => or(Trouble::Unknown, Grid::of(run.setup().clone(), ask.runs.len())),
         Command::GridByRules => {
             or(Trouble::Unknown, Grid::of(with_rules_alone(run.setup().clone()), ask.runs.len()))
@@ -126,14 +121,9 @@ pub(crate) fn job_for(ask: &Ask, filled: &Filled) -> Box<dyn Job> {
         Command::Par(law) => {
             or(Trouble::Unreadable, catalog::law(law).and_then(|law| Search::par(run, law)))
         }
-        Command::Refresh
-        | Command::Pause
-        | Command::Stop
-        | Command::Leave
-        | Command::Why(_)
-        | Command::WhatIf
-        | Command::Compare
-        | Command::Unknown => Box::new(Trouble::Unknown),
+        Command::Refresh | Command::Pause | Command::Stop | Command::Leave => {
+            Box::new(Trouble::Unknown)
+        }
     }
 }
 
@@ -179,10 +169,7 @@ impl Job for Trouble {
                  at the worst moment”.",
                 "这条不变量依赖时钟，事件顺序任意时无法判断。请选择“在最坏的时刻出故障”。",
             ),
-            Trouble::Unknown => Text::new(
-                "The page has been updated. Please reload it; nothing is lost.",
-                "页面已更新。请重新加载，不会丢失任何内容。",
-            ),
+            Trouble::Unknown => UPDATED,
         };
         Sheet::new(title.say(lang)).saying(Tone::Bad, what.say(lang))
     }

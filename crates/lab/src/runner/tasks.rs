@@ -2,16 +2,15 @@
 
 use faultline_engine::words::Lang;
 
-use super::{Job, Trouble, Working, or};
+use super::{Job, Trouble, Working, job_for, or};
 use crate::ask::{Ask, Command, Report};
 use crate::designs::Designs;
-use crate::filled::Filled;
 use crate::fix::FixQueue;
 use crate::message::{ToWorker, Topic};
 use crate::repair::RepairQueue;
 use crate::rivals::RivalQueue;
 use crate::rush::Crowd;
-use crate::table::glyphs::GlyphTable;
+use crate::table::GlyphTable;
 use crate::tracks::TrackPainter;
 use crate::weak_spots::SpotPainter;
 
@@ -19,9 +18,6 @@ use crate::weak_spots::SpotPainter;
 const SLICE_MS: f64 = 30.0;
 /// Milliseconds between two reports of progress.
 const REPORT_EVERY_MS: f64 = 200.0;
-
-/// A function that creates the job for a sheet.
-type JobFactory = fn(&Ask, &Filled) -> Box<dyn Job>;
 
 /// One kind of work. It has at most one job at a time.
 pub(super) trait Task {
@@ -35,7 +31,7 @@ pub(super) trait Task {
 }
 
 /// Creates all tasks, the most urgent first. The user watches the map fill, while a sheet's search may take minutes.
-pub(super) fn by_priority(job_for: JobFactory) -> Vec<Box<dyn Task>> {
+pub(super) fn by_priority() -> Vec<Box<dyn Task>> {
     vec![
         Box::new(RivalQueue::default()),
         Box::new(SpotsTask::default()),
@@ -45,7 +41,7 @@ pub(super) fn by_priority(job_for: JobFactory) -> Vec<Box<dyn Task>> {
         Box::new(FixTask::new(Topic::Fixes)),
         Box::new(FixTask::new(Topic::Fix)),
         Box::new(FixTask::new(Topic::Draft)),
-        Box::new(SheetTask::new(job_for)),
+        Box::new(SheetTask::default()),
     ]
 }
 
@@ -192,8 +188,8 @@ impl Task for FixTask {
 }
 
 /// The work on a sheet, which may be a chapter's table.
+#[derive(Default)]
 struct SheetTask {
-    job_for: JobFactory,
     job: Option<Box<dyn Job>>,
     /// The number of the last request.
     number: u32,
@@ -237,11 +233,6 @@ impl Task for SheetTask {
 }
 
 impl SheetTask {
-    fn new(job_for: JobFactory) -> SheetTask {
-        let state = Working::default();
-        SheetTask { job_for, job: None, number: 0, lang: Lang::default(), state, reported_ms: 0.0 }
-    }
-
     fn ask(&mut self, ask: &Ask) -> Option<String> {
         self.number = ask.number;
         self.lang = ask.lang;
@@ -257,7 +248,7 @@ impl SheetTask {
                 self.state.done = true;
             }
             Command::Leave => self.job = None,
-            _ => self.begin((self.job_for)(ask, &self.state.filled)),
+            _ => self.begin(job_for(ask, &self.state.filled)),
         }
         self.report()
     }

@@ -12,7 +12,7 @@ use crate::run_text::RunTextAsk;
 use crate::rush::RushAsk;
 use crate::sheet::Block;
 use crate::weak_spots::SpotsAsk;
-use crate::{Answer, Shown};
+use crate::{Report, Shown};
 
 fn ask(number: u32, lang: Lang, command: Command, script: &str) -> String {
     let run = Shown { script: script.to_owned(), ..Shown::default() };
@@ -20,7 +20,7 @@ fn ask(number: u32, lang: Lang, command: Command, script: &str) -> String {
     Ask { number, lang, command, values: Vec::new(), runs }.write()
 }
 
-fn settle(runner: &mut Runner) -> Answer {
+fn settle(runner: &mut Runner) -> Report {
     let now = Cell::new(0.0);
     let clock = || {
         now.set(now.get() + 1.0);
@@ -30,7 +30,7 @@ fn settle(runner: &mut Runner) -> Answer {
     while runner.is_busy() {
         last = runner.work(clock).or(last);
     }
-    last.and_then(|text| Answer::read(&text)).unwrap()
+    last.and_then(|text| Report::read(&text)).unwrap()
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn a_sheet_is_said_again_in_another_language() {
     assert!(runner.ask(&ask(1, Lang::En, Command::History, script)).is_some());
     let english = settle(&mut runner);
     let again = runner.ask(&ask(2, Lang::Zh, Command::Refresh, "")).unwrap();
-    let chinese = Answer::read(&again).unwrap();
+    let chinese = Report::read(&again).unwrap();
     assert_eq!((english.number, chinese.number), (1, 2));
     assert_ne!(english.sheet.title, chinese.sheet.title);
     assert_eq!(english.sheet.blocks.len(), chinese.sheet.blocks.len());
@@ -49,14 +49,13 @@ fn a_sheet_is_said_again_in_another_language() {
 #[test]
 fn what_cannot_be_played_or_is_not_known_is_said() {
     let mut runner = Runner::default();
-    for (command, script) in [
-        (Command::History, "run lock/paper"),
-        (crate::json::read("\"Dance\"").unwrap(), "run lock/none\n"),
-    ] {
-        runner.ask(&ask(1, Lang::En, command, script)).unwrap();
-        assert_eq!(settle(&mut runner).sheet.title, "That did not work");
+    runner.ask(&ask(1, Lang::En, Command::History, "run lock/paper")).unwrap();
+    assert_eq!(settle(&mut runner).sheet.title, "That did not work");
+    let of_another_version =
+        ask(2, Lang::En, Command::History, ONE_ORDER).replace("History", "Dance");
+    for unknown in [&of_another_version, "nonsense"] {
+        assert_eq!(runner.ask(unknown).as_deref(), Some(OUTDATED));
     }
-    assert_eq!(runner.ask("nonsense"), None);
     assert_eq!(runner.ask(&ask(3, Lang::En, Command::Leave, "")), None);
     assert!(!runner.is_busy());
 }
@@ -68,13 +67,11 @@ fn mermaid_ask(script: &str) -> String {
 }
 
 #[test]
-fn mermaid_is_written_under_its_topic_or_its_old_name_and_the_job_goes_on() {
+fn mermaid_is_written_and_the_job_goes_on() {
     let mut runner = Runner::default();
     runner.ask(&ask(1, Lang::En, Command::History, ONE_ORDER));
     let diagram = runner.ask(&mermaid_ask(ONE_ORDER)).unwrap();
     assert!(diagram.starts_with("sequenceDiagram"), "{diagram}");
-    let old = ask(2, Lang::Zh, Command::Experiment("mermaid".into()), ONE_ORDER);
-    assert_eq!(runner.ask(&old), Some(diagram));
     assert_eq!(runner.ask(&mermaid_ask("run lock/paper")), Some(String::new()));
     assert_eq!(settle(&mut runner).number, 1);
 }
@@ -89,11 +86,10 @@ fn a_request_for_mermaid_says_whether_it_needs_python() {
 }
 
 #[test]
-fn a_table_begins_under_its_topic_or_its_old_name() {
-    let answer = |text: String| Answer::read(&Runner::default().ask(&text).unwrap()).unwrap();
+fn a_table_begins_under_its_topic() {
+    let answer = |text: String| Report::read(&Runner::default().ask(&text).unwrap()).unwrap();
     let table = answer(DesignsAsk::table(4, Lang::Zh, "locks"));
     assert!(matches!(table.sheet.blocks[1], Block::Table(..)));
-    assert_eq!(table, answer(ask(4, Lang::Zh, Command::Experiment("designs/locks".into()), "")));
     assert_eq!(answer(DesignsAsk::table(5, Lang::En, "paper")).sheet.title, "That did not work");
 }
 

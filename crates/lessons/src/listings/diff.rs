@@ -71,7 +71,6 @@ impl Diff {
     }
 
     /// Lists the added lines that distinguish a long diff from a rival fix of `old` that adds mostly the same lines.
-    #[doc(hidden)]
     pub fn distinct_lines(&self, old: &Setup, rivals: &[Setup]) -> Vec<&Line> {
         let added = self.added();
         if added.len() <= MOST_ROWS {

@@ -171,7 +171,7 @@ impl Tracker {
         } else if is_program {
             position.follow_cursor(listing, self.world.cursor(node), !record.sent.is_empty())
         } else if let Some(last) = record.sent.last()
-            && record.crashed_saving()
+            && record.crashed_saving
         {
             let to = format!("to {}", self.names[last.at.to.index()]);
             position.stop_at_send(listing, facts, [facts::sends(&last.text), to])

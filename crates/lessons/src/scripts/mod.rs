@@ -25,7 +25,6 @@ static LOADED: OnceLock<Vec<(&str, &str)>> = OnceLock::new();
 
 /// Loads the scripts from `lessons.txt`, where each follows a form feed and its file name.
 /// Returns `false`, and loads nothing, if a built-in script is missing.
-#[doc(hidden)]
 pub fn load(file: &'static str) -> bool {
     let is_in_number = |letter: char| letter.is_ascii_digit() || letter == '-';
     let scripts = file.split('\x0c').filter_map(|script| script.split_once(".script\n"));
@@ -37,7 +36,6 @@ pub fn load(file: &'static str) -> bool {
     is_whole
 }
 
-#[doc(hidden)]
 pub fn are_loaded() -> bool {
     LOADED.get().is_some() || BUILT_IN.iter().all(|it| !it.text.is_empty())
 }

@@ -21,7 +21,6 @@ const AT_THE_END: Text = Text::new("At the end of this run", "这次运行结束
 
 impl LessonState {
     /// Tells whether this page's question gets a screen of its own, after the text.
-    #[doc(hidden)]
     pub fn asks_apart(&self) -> bool {
         if self.prologue || self.interlude.is_some() {
             return false;
@@ -52,7 +51,6 @@ impl LessonState {
     }
 
     /// Goes on to the page's question, or back to its text.
-    #[doc(hidden)]
     pub fn show_question(&mut self, is_shown: bool) {
         self.is_at_question = is_shown && !self.prologue && !self.is_at_fix;
         if self.is_at_question {
@@ -68,7 +66,6 @@ impl LessonState {
         self.asked(self.at, lang)
     }
 
-    #[doc(hidden)]
     pub fn asked(&self, page: usize, lang: Lang) -> Option<Asked> {
         let question = self.part(page)?.question.as_ref()?;
         let own = || question.choices.iter().map(|choice| choice.text.say(lang).to_owned());

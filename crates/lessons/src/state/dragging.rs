@@ -8,7 +8,6 @@ use faultline_protocols::settings::Value;
 use super::LessonState;
 
 /// The slider of a lease.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LeaseSlider {
     pub lease: Span,
@@ -20,7 +19,6 @@ pub struct LeaseSlider {
 
 impl LessonState {
     /// Returns the slider, if the task has one.
-    #[doc(hidden)]
     pub fn lease_slider(&self) -> Option<LeaseSlider> {
         let lease_of = |run: &Timeline| match run.setup().settings.get(TryKind::LEASE)? {
             Value::Time(lease) if self.try_kind() == TryKind::Lease => Some(lease),
@@ -33,7 +31,6 @@ impl LessonState {
     }
 
     /// Shows how the part's run ends with another lease. A length that the protocol refuses changes nothing.
-    #[doc(hidden)]
     pub fn drag_lease(&mut self, lease: Span) {
         let scripted = self.rehearsals[self.narrated_run()].timeline();
         let mut setup = scripted.setup().clone();

@@ -38,42 +38,35 @@ impl LessonState {
         Tryout { number: self.tryouts, rehearsal, end, stage }
     }
 
-    #[doc(hidden)]
     pub fn fix_it(&self) -> Option<&FixIt> {
         self.fix_it.as_ref()
     }
 
     /// Returns the number, from 1, of the page that has Fix it after its text.
-    #[doc(hidden)]
     pub fn fix_page(&self) -> Option<usize> {
         self.fix_it.as_ref().map(|_| self.climax() + 1)
     }
 
-    #[doc(hidden)]
     pub fn is_at_fix(&self) -> bool {
         self.is_at_fix
     }
 
     /// Tells whether the next screen is Fix it.
-    #[doc(hidden)]
     pub fn is_before_fix(&self) -> bool {
         self.fix_page() == Some(self.number()) && !self.is_at_fix && !self.is_at_question
     }
 
     /// Tells whether Previous leads to Fix it.
-    #[doc(hidden)]
     pub fn is_after_fix(&self) -> bool {
         self.fix_page().map(|page| page + usize::from(!self.is_at_question)) == Some(self.number())
     }
 
     /// Tells whether this is the lesson's last screen.
-    #[doc(hidden)]
     pub fn ends(&self) -> bool {
         self.number() == self.count() && !self.is_before_fix() && self.screen_beside(true).is_none()
     }
 
     /// Opens Fix it, if the lesson has it. [`LessonState::turn_to`] leaves it.
-    #[doc(hidden)]
     pub fn turn_to_fix(&mut self) {
         if let Some(page) = self.fix_page() {
             self.turn_to(page);
@@ -84,7 +77,6 @@ impl LessonState {
 
     /// Shows a fix's run up to its playhead, or the lesson's damage for `None`. Returns the run that this
     /// replaces, if the learner has changed it.
-    #[doc(hidden)]
     pub fn try_out(&mut self, run: Option<Timeline>) -> Option<Timeline> {
         let old = self.tryout.take();
         self.tryout = run.map(|stage| self.new_tryout(stage, usize::MAX));
@@ -92,13 +84,11 @@ impl LessonState {
     }
 
     /// Returns the run of a fix, also while another stop is open.
-    #[doc(hidden)]
     pub fn tryout_mut(&mut self) -> Option<&mut Timeline> {
         self.tryout.as_mut().map(|tryout| &mut tryout.stage)
     }
 
     /// Identifies the run of a fix or of a try, while one is shown.
-    #[doc(hidden)]
     pub fn tryout_number(&self) -> Option<usize> {
         self.shown_tryout().map(|tryout| tryout.number)
     }

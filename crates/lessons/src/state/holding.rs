@@ -9,13 +9,11 @@ use super::LessonState;
 
 impl LessonState {
     /// Tells whether a fault is being held.
-    #[doc(hidden)]
     pub fn is_holding(&self) -> bool {
         self.is_holding
     }
 
     /// Begins the held fault. Returns `false` if no `try[hold]` is waiting.
-    #[doc(hidden)]
     pub fn begin_hold(&mut self) -> bool {
         let begins = self.try_kind() == TryKind::Hold && self.solution().is_some();
         self.is_holding |= begins;
@@ -23,7 +21,6 @@ impl LessonState {
     }
 
     /// Ends the hold. Opens the next part if the run has reached it, and otherwise leaves the run where it is.
-    #[doc(hidden)]
     pub fn end_hold(&mut self) {
         if self.is_holding && self.arrived() {
             self.turn_to(self.number() + 1);
@@ -32,7 +29,6 @@ impl LessonState {
     }
 
     /// Ends the fault when `passed` has elapsed since the current step, and shows the resulting run.
-    #[doc(hidden)]
     pub fn let_go(&mut self, passed: Span) {
         if !std::mem::take(&mut self.is_holding) {
             return;

@@ -49,7 +49,6 @@ pub(super) struct OpenInterlude {
 }
 
 impl LessonState {
-    #[doc(hidden)]
     pub fn interlude(&self) -> Option<Interlude> {
         self.interlude.as_ref().map(|open| open.kind)
     }
@@ -79,7 +78,6 @@ impl LessonState {
     }
 
     /// Tells whether the lesson's own run is the solution of its goal.
-    #[doc(hidden)]
     pub fn tells_solution(&self) -> bool {
         (0..=self.climax()).any(|page| self.before_page(page, VariationUse::Goal).next().is_some())
     }
@@ -112,7 +110,6 @@ impl LessonState {
     }
 
     /// Returns the heading of the open case, which says whose answer it plays.
-    #[doc(hidden)]
     pub fn case_title(&self) -> Option<Text> {
         let case = self.lines_of(self.at, self.interlude()?)?;
         Some(if case.answers.is_empty() {
@@ -166,7 +163,6 @@ impl LessonState {
     }
 
     /// Finds the page's next screen if `onward`, or else its previous screen. `Some(None)` is the page's text.
-    #[doc(hidden)]
     pub fn screen_beside(&self, onward: bool) -> Option<Option<Interlude>> {
         if self.prologue || self.is_at_question || self.is_at_fix {
             return None;
@@ -177,7 +173,6 @@ impl LessonState {
     }
 
     /// Opens the page's first screen if `onward`, or else its last screen.
-    #[doc(hidden)]
     pub fn enter_page(&mut self, onward: bool) {
         if self.screen_beside(!onward).is_some() {
             let screens = self.screens(self.at);
@@ -186,7 +181,6 @@ impl LessonState {
     }
 
     /// Opens the interlude that an address such as `votes/goal` names, if the page has it.
-    #[doc(hidden)]
     pub fn open_named_screen(&mut self, address: &str) {
         if self.prologue {
             return;
@@ -206,7 +200,6 @@ impl LessonState {
     }
 
     /// Opens one of the page's screens. If the screen has its own run, the caller still has to play it.
-    #[doc(hidden)]
     pub fn open_screen(&mut self, screen: Option<Interlude>) {
         if screen.is_none() && matches!(self.interlude(), Some(Interlude::Case(_))) {
             self.note_resumed();
@@ -240,7 +233,6 @@ impl LessonState {
     }
 
     /// Returns the interlude's own run, also while an attempt is shown.
-    #[doc(hidden)]
     pub fn interlude_run_mut(&mut self) -> Option<&mut Timeline> {
         Some(&mut self.interlude.as_mut()?.tryout.as_mut()?.stage)
     }
@@ -265,7 +257,6 @@ impl LessonState {
     }
 
     /// Returns the sentence of the next screen, which may be on the next page.
-    #[doc(hidden)]
     pub fn next_sentence(&self, lang: Lang) -> &str {
         let own = self.screen_beside(true).map(|screen| (self.at, screen));
         match own.unwrap_or_else(|| (self.number(), self.screens(self.number())[0])) {
@@ -276,14 +267,12 @@ impl LessonState {
 
     /// Tells whether this screen answers the previous question: it is the page's first case, or the text if there are
     /// no cases.
-    #[doc(hidden)]
     pub fn is_at_answer(&self) -> bool {
         !self.prologue
             && self.interlude() == self.cases(self.at).first().map(|_| Interlude::Case(0))
     }
 
     /// Returns the maps of weak spots that are shown instead of the picture.
-    #[doc(hidden)]
     pub fn maps(&self) -> &[SpotPlan] {
         match &self.interlude {
             Some(open) if self.own_try.is_none() => &open.maps,

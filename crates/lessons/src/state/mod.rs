@@ -69,7 +69,6 @@ pub struct LessonState {
     is_at_question: bool,
     is_holding: bool,
     interlude: Option<OpenInterlude>,
-    #[doc(hidden)]
     pub goal_record: GoalRecord,
     /// The number of `Tryout`s created so far.
     tryouts: usize,
@@ -79,16 +78,12 @@ pub struct LessonState {
     is_at_fix: bool,
     tryout: Option<Tryout>,
     /// Whether `tryout` has the learner's attack.
-    #[doc(hidden)]
     pub replays_attack: bool,
     /// After Fix it, the name of the learner's fix that works. `tryout` has its run.
-    #[doc(hidden)]
     pub working_fix: Option<String>,
-    #[doc(hidden)]
     pub review: Option<review::Review>,
     own_try: Option<OwnTry>,
     /// Closed runs that the learner has changed. They stay here until the page takes them.
-    #[doc(hidden)]
     pub changed_tries: Vec<Timeline>,
 }
 
@@ -164,7 +159,6 @@ impl LessonState {
     }
 
     /// Finds the last page, from 1, that a run has reached at this step, or else its first page.
-    #[doc(hidden)]
     pub fn page_at(&self, side: Side, step: usize) -> Option<usize> {
         let run = self.run_of(side);
         let reached = self.pages.iter().rposition(|page| page.run == run && page.step <= step);
@@ -176,7 +170,6 @@ impl LessonState {
     }
 
     /// Tells whether the run has come to the lesson's own damage: its first broken law, or else its last part.
-    #[doc(hidden)]
     pub fn shows_its_damage(&self) -> bool {
         let last = self.pages[self.climax()].step;
         let broken = self.rehearsed(Side::Mistake).index().breaks().first();
@@ -194,7 +187,6 @@ impl LessonState {
     }
 
     /// Returns the number of the run that is shown, from 0.
-    #[doc(hidden)]
     pub fn shown_run(&self) -> usize {
         self.narrated_run() + usize::from(self.is_at_question && self.asks_about_cure())
     }
@@ -212,13 +204,11 @@ impl LessonState {
         }
     }
 
-    #[doc(hidden)]
     pub fn narrated_mut(&mut self) -> &mut Timeline {
         &mut self.stages[self.pages[self.at].run]
     }
 
     /// Returns a side's scripted run, at its end.
-    #[doc(hidden)]
     pub fn rehearsed(&self, side: Side) -> &Timeline {
         self.rehearsals[self.run_of(side)].timeline()
     }
@@ -265,7 +255,6 @@ impl LessonState {
     }
 
     /// Returns all runs, with the learner's changes.
-    #[doc(hidden)]
     pub fn timelines(&self) -> &[Timeline] {
         &self.stages
     }
@@ -315,7 +304,6 @@ impl LessonState {
     }
 
     /// Returns all of the run that is shown, without the learner's changes.
-    #[doc(hidden)]
     pub fn scripted_run(&self) -> &Timeline {
         self.shown_rehearsal().timeline()
     }

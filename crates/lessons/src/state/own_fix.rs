@@ -14,7 +14,6 @@ use crate::Side;
 
 impl LessonState {
     /// Returns the run that has won the goal, if it has the damage that Fix it is about and none of its fixes.
-    #[doc(hidden)]
     pub fn own_attack(&self) -> Option<&Timeline> {
         let (win, fix_it) = (self.goal_record.win.as_ref()?, self.fix_it()?);
         let is_new = |fix: &Fix| fix.restart().is_some() || fix.setup(win.setup()) != *win.setup();
@@ -24,7 +23,6 @@ impl LessonState {
     }
 
     /// Plays the learner's attack under a fix, to its end. `None`: one of its faults finds no target there.
-    #[doc(hidden)]
     pub fn own_attack_under(&self, setup: Setup, restart: Option<Span>) -> Option<Timeline> {
         let win = self.own_attack()?;
         let mut faults = interference::list(win, win.len());
@@ -38,7 +36,6 @@ impl LessonState {
     }
 
     /// Returns the run to which the shown fix or cure is applied: the learner's attack, or the lesson's mistake.
-    #[doc(hidden)]
     pub fn unfixed_run(&self) -> &Timeline {
         match &self.goal_record.win {
             Some(win) if self.replays_attack && (self.is_at_fix || self.ends_with_own_fix()) => win,
@@ -59,12 +56,10 @@ impl LessonState {
     }
 
     /// Tells whether this is the last screen, and it shows the learner's fix instead of the cure.
-    #[doc(hidden)]
     pub fn ends_with_own_fix(&self) -> bool {
         self.is_cured_at_end() && self.own_fix_run().is_some()
     }
 
-    #[doc(hidden)]
     pub fn offered_fix(&self, name: &str) -> Option<&Fix> {
         self.fix_it()?.fixes.iter().find(|fix| fix.name == name)
     }

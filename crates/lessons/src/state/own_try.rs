@@ -106,7 +106,6 @@ pub struct TryReport {
 impl LessonState {
     /// Plays a gesture in place of the scripted fault.
     /// Returns `false` if no task expects a gesture, or if the run refuses it.
-    #[doc(hidden)]
     pub fn try_own(&mut self, make: &dyn Fn(&mut Timeline) -> Result<(), Refusal>) -> bool {
         let mut run = match self.try_kind() {
             _ if self.interlude.is_some() => return self.attempt(make),
@@ -138,7 +137,6 @@ impl LessonState {
     }
 
     /// Brings back a try after a reload, exactly as it was saved.
-    #[doc(hidden)]
     pub fn restore_own_try(&mut self, saved: Timeline) {
         if self.interlude.is_some() {
             self.restore_attempt(saved.clone())
@@ -213,17 +211,14 @@ impl LessonState {
     }
 
     /// Tells whether the learner has begun to order statements, and some are left.
-    #[doc(hidden)]
     pub fn is_scheduling(&self) -> bool {
         self.own_try.as_ref().is_some_and(|own| own.verdict.is_none()) && self.asks_for_order()
     }
 
-    #[doc(hidden)]
     pub fn shows_own_try(&self) -> bool {
         self.own_try.is_some()
     }
 
-    #[doc(hidden)]
     pub fn own_try_mut(&mut self) -> Option<&mut Timeline> {
         self.own_try.as_mut().map(|own| &mut own.tryout.stage)
     }
@@ -233,14 +228,12 @@ impl LessonState {
     }
 
     /// Closes the learner's try, and returns to the step at which the task waits.
-    #[doc(hidden)]
     pub fn end_own_try(&mut self) {
         self.put_try_away();
         self.arrive();
     }
 
     /// Describes the result of the learner's try, once the stage shows it.
-    #[doc(hidden)]
     pub fn try_report(&self, lang: Lang) -> Option<TryReport> {
         let own = self.own_try.as_ref()?;
         let is_shown = self.arrived() || self.goal().is_some() && self.is_on_its_way();
@@ -255,7 +248,6 @@ impl LessonState {
     }
 
     /// Tells what the learner's change to the lesson's run has done, once that run has broken a law or ended.
-    #[doc(hidden)]
     pub fn story_of_change(&self, lang: Lang) -> Option<String> {
         let (run, scripted) = (self.timeline(), self.rehearsals[self.shown_run()].timeline());
         let has_ended = run.position() == run.len() && run.is_quiet();

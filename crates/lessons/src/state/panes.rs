@@ -10,7 +10,6 @@ use crate::ReviewTask;
 
 impl LessonState {
     /// Returns what the screen needs beside its sentence.
-    #[doc(hidden)]
     pub fn show(&self) -> Show {
         match self.interlude() {
             Some(Interlude::Goal) if self.asks_for_order() => return Show::Code(String::new()),
@@ -43,19 +42,16 @@ impl LessonState {
     }
 
     /// Tells whether the timeline takes the stage's place.
-    #[doc(hidden)]
     pub fn calls_timeline(&self) -> bool {
         self.show() == Show::Timeline
     }
 
     /// Tells whether the history's bars take the stage's place. They wait until the part's steps have been played.
-    #[doc(hidden)]
     pub fn calls_history(&self) -> bool {
         self.show() == Show::History && self.arrived()
     }
 
     /// Returns the machine from whose viewpoint the learner answers, while the other machines are hidden.
-    #[doc(hidden)]
     pub fn viewpoint(&self) -> Option<NodeId> {
         let Show::Only(name) = self.show() else { return None };
         let node = self.timeline().world().names().iter().position(|known| *known == name)?;
@@ -72,7 +68,6 @@ impl LessonState {
     }
 
     /// Returns the steps that the part describes, or `None` if the screen is about the whole system or the whole run.
-    #[doc(hidden)]
     pub fn narrated_steps(&self) -> Option<RangeInclusive<usize>> {
         let is_whole = self.prologue || self.at == 0 || self.begins_a_run() || self.ends();
         let is_whole = is_whole || self.is_holding || self.interlude.is_some();

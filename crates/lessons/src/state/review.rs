@@ -94,13 +94,11 @@ impl Review {
 
 impl LessonState {
     /// Returns the task of the open part, if this is a review.
-    #[doc(hidden)]
     pub fn review_task(&self) -> Option<ReviewTask> {
         self.review.as_ref().and([ReviewTask::Mark, ReviewTask::Break].get(self.at).copied())
     }
 
     /// Tells whether naming the mistake now would answer a question that the learner has yet to meet.
-    #[doc(hidden)]
     pub fn withholds_mistake(&self) -> bool {
         match &self.review {
             Some(review) => self.review_task().is_some() && !review.has_marked(),
@@ -113,7 +111,6 @@ impl LessonState {
     }
 
     /// Puts a review's healthy run on the stage for a task, or else the script's run.
-    #[doc(hidden)]
     pub fn reset_review_run(&mut self) {
         let Some(review) = &self.review else { return };
         let scripted = self.rehearsals[0].timeline();
@@ -124,7 +121,6 @@ impl LessonState {
     }
 
     /// Tells whether the learner's own run has broken a review's goal by its current step.
-    #[doc(hidden)]
     pub fn breaks_review(&self) -> bool {
         self.review_task().is_some()
             && self.review.as_ref().is_some_and(|review| review.break_it.is_won_by(self.timeline()))

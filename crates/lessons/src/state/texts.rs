@@ -38,7 +38,6 @@ impl LessonState {
     }
 
     /// Lists the terms that the lesson first uses in these paragraphs. There are none until the glossary is loaded.
-    #[doc(hidden)]
     pub fn new_terms(&self, lang: Lang, paragraphs: &[&str]) -> Vec<Mention> {
         if self.prologue || terms::all().is_empty() {
             return Vec::new();
@@ -48,7 +47,6 @@ impl LessonState {
     }
 
     /// Tells whether the page has a sentence of its own, which can stand for its text.
-    #[doc(hidden)]
     pub fn has_slide(&self) -> bool {
         !self.prologue
             && self.interlude.is_none()
@@ -56,7 +54,6 @@ impl LessonState {
     }
 
     /// Tells whether a question or Fix it follows, on this page or a later one.
-    #[doc(hidden)]
     pub fn has_vote_ahead(&self) -> bool {
         let asks = |page| self.part(page).is_some_and(|part| part.question.is_some());
         (self.at..self.count()).any(asks) || self.fix_it().is_some() && self.narrated_run() == 0
@@ -81,7 +78,6 @@ impl LessonState {
 
     /// Describes the latest event while the run plays towards this screen's step.
     /// The screen's own sentence appears only at that step.
-    #[doc(hidden)]
     pub fn on_the_way(&self, lang: Lang) -> Option<String> {
         if self.at == 0 || self.prologue || self.begins_a_run() || self.shown_tryout().is_some() {
             return None;
@@ -112,7 +108,6 @@ impl LessonState {
     }
 
     /// Lists the runs with a change that a trainer can show at this part.
-    #[doc(hidden)]
     pub fn variations(&self) -> Vec<&Variation> {
         if self.prologue || self.is_at_fix() || self.interlude.is_some() {
             return Vec::new();
@@ -125,7 +120,6 @@ impl LessonState {
     }
 
     /// Tells whether a later run, such as the cure's, begins at this part.
-    #[doc(hidden)]
     pub fn begins_a_run(&self) -> bool {
         self.at > 0 && self.pages[self.at - 1].run != self.narrated_run()
     }

@@ -19,13 +19,11 @@ fn length(action: Action, lasts: Option<Span>) -> Span {
 
 impl LessonState {
     /// Returns the text of this page's `try`, if it has one.
-    #[doc(hidden)]
     pub fn your_turn(&self, lang: Lang) -> Option<&str> {
         let part = self.part(self.at).filter(|it| !self.prologue && !it.exercise.is_empty())?;
         (!self.is_at_fix && self.interlude.is_none()).then(|| part.exercise.say(lang))
     }
 
-    #[doc(hidden)]
     pub fn try_kind(&self) -> TryKind {
         match self.try_kinds.get(self.at) {
             Some(kind) if self.interlude.is_none() => *kind,
@@ -34,7 +32,6 @@ impl LessonState {
     }
 
     /// Tells whether the task is to choose who runs each statement, up to the last one.
-    #[doc(hidden)]
     pub fn asks_for_order(&self) -> bool {
         if let Some(goal) = self.goal() {
             return goal.is_order();
@@ -56,7 +53,6 @@ impl LessonState {
 
     /// Tells whether a gesture matches the scripted gesture, apart from details.
     /// A shorter fault does not match, as it may do no harm.
-    #[doc(hidden)]
     pub fn is_solved_by(&self, gesture: &[Instruction], lasts: Option<Span>) -> bool {
         let (before, wanted) = self.wanted();
         let is_made = |entry: &Entry| {
@@ -98,20 +94,17 @@ impl LessonState {
     }
 
     /// Returns the action that the task asks for. Prefers a machine's fault to the message losses that come with it.
-    #[doc(hidden)]
     pub fn wanted_action(&self) -> Option<Action> {
         let actions = self.wanted().1.iter().map(|entry| entry.step.action);
         actions.min_by_key(|action| Instruction::Do(*action).message().is_some())
     }
 
     /// Returns `wanted_action` while the run waits for it.
-    #[doc(hidden)]
     pub fn solution(&self) -> Option<Action> {
         if self.arrived() && self.awaits_gesture() { self.wanted_action() } else { None }
     }
 
     /// Returns the machine that takes the step which the task asks for.
-    #[doc(hidden)]
     pub fn wanted_node(&self) -> Option<NodeId> {
         self.rehearsals[self.narrated_run()].timeline().index().node(self.wanted().0 + 1)
     }

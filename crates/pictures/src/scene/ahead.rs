@@ -36,16 +36,11 @@ pub struct Flight {
     /// The description for screen readers.
     pub name: String,
     /// The line as drawn. It ends early if the message waits at a cut or at a paused node.
-    #[doc(hidden)]
     pub route: Route,
-    #[doc(hidden)]
     pub colour: &'static str,
     /// Whether the line is drawn. It is hidden if a lane is missing, or while a repeated message is held up.
-    #[doc(hidden)]
     pub is_drawn: bool,
-    #[doc(hidden)]
     pub sent: usize,
-    #[doc(hidden)]
     pub is_at_cut: bool,
     pub(super) short: String,
 }

@@ -32,23 +32,16 @@ pub struct Arrow {
     /// The description for screen readers: sender, receiver, text and fate.
     pub name: String,
     /// The line as drawn: it stops at the edges of bars.
-    #[doc(hidden)]
     pub route: Route,
-    #[doc(hidden)]
     pub colour: &'static str,
-    #[doc(hidden)]
     pub rank: Rank,
     /// Whether the message answers a request from its receiver.
-    #[doc(hidden)]
     pub is_reply: bool,
     /// Whether a fault's tag names the message, because it was lost, delayed or duplicated.
-    #[doc(hidden)]
     pub is_tagged: bool,
     /// Whether a cut, a slow wire or a delay has held the message up.
-    #[doc(hidden)]
     pub is_late: bool,
     /// Whether this message's arrival alone breaks a law. False for the last of several votes.
-    #[doc(hidden)]
     pub does_harm: bool,
     /// Whether the message is a heartbeat that changes nothing. Such an arrow gets no label.
     pub(super) is_idle: bool,

@@ -28,13 +28,10 @@ pub struct Break {
     /// The number of hidden steps.
     pub hidden: usize,
     pub x: f64,
-    #[doc(hidden)]
     pub w: f64,
     /// Whether all hidden steps are counted in the blocks of repeats.
-    #[doc(hidden)]
     pub is_repeat: bool,
     /// Whether the break must cover the bars, because it also hides some of their changes.
-    #[doc(hidden)]
     pub is_opaque: bool,
     /// The duration and number of folded steps, if there is room.
     pub label: Option<Label>,

@@ -44,7 +44,6 @@ pub struct Bar {
     pub expected: Option<f64>,
     pub label: Option<Label>,
     pub name: String,
-    #[doc(hidden)]
     pub colour: &'static str,
     /// The candidate labels, longest first.
     pub(super) texts: Vec<String>,

@@ -20,7 +20,6 @@ pub struct Viewport {
 impl Viewport {
     /// Returns the viewport for `width` by `height` pixels, and the scale factor to draw it with.
     /// The factor makes text grow with the available room.
-    #[doc(hidden)]
     pub fn enlarged((width, height): (f64, f64), lang: Lang) -> (Viewport, f64) {
         let by_height = if height > 0.0 {
             let in_low_place = BY_LOW_HEIGHT.factor(height).min(MAX_FACTOR_BY_LOW_HEIGHT);
@@ -106,10 +105,8 @@ pub struct Frame {
     pub axis: f64,
     pub playhead: f64,
     /// The room that is kept for the future.
-    #[doc(hidden)]
     pub reserve: f64,
     /// Whether there is room only for one rail, which all nodes share.
-    #[doc(hidden)]
     pub is_strip: bool,
     /// The row of each node.
     rows: [u8; NO_ROW as usize],
@@ -124,13 +121,10 @@ pub struct Frame {
 
 impl Frame {
     /// The height below which the timeline is drawn as a strip.
-    #[doc(hidden)]
     pub const STRIP: f64 = 130.0;
     /// The width below which the timeline gets narrower margins.
-    #[doc(hidden)]
     pub const NARROW: f64 = 600.0;
     /// The room for the mark of a crash within a step.
-    #[doc(hidden)]
     pub const PIN: f64 = 13.0;
 
     /// Computes the frame for these lanes, with a gutter wide enough for any of the `names`.
@@ -192,25 +186,21 @@ impl Frame {
         }
     }
 
-    #[doc(hidden)]
     pub fn is_narrow(&self) -> bool {
         self.width < Frame::NARROW
     }
 
     /// Returns the length of the axis, without the reserve.
-    #[doc(hidden)]
     pub fn length(&self) -> f64 {
         self.width - self.start() - self.reserve
     }
 
     /// Returns the frame with its playhead at the end of a run that is `length` pixels long.
-    #[doc(hidden)]
     pub fn ended(self, length: f64) -> Frame {
         Frame { playhead: self.start() + length, ..self }
     }
 
     /// Returns the x coordinate of the run's start when the whole run is shown.
-    #[doc(hidden)]
     pub fn start(&self) -> f64 {
         self.gutter + MARGIN
     }
@@ -253,18 +243,15 @@ impl Frame {
     }
 
     /// Returns whether a node has a lane that is not folded.
-    #[doc(hidden)]
     pub fn has(&self, node: NodeId) -> bool {
         self.row(node) < NO_ROW && !self.is_folded(node)
     }
 
-    #[doc(hidden)]
     pub fn is_folded(&self, node: NodeId) -> bool {
         self.folded.unbounded_shr(self.row(node).into()) & 1 == 1
     }
 
     /// Returns the height of a node's lane.
-    #[doc(hidden)]
     pub fn height_of(&self, node: NodeId) -> f64 {
         match self.quiet.unbounded_shr(self.row(node).into()) & 1 {
             _ if !self.has(node) => FOLDED,
@@ -281,19 +268,16 @@ impl Frame {
     }
 
     /// Returns the left edge of the names.
-    #[doc(hidden)]
     pub fn indent(&self) -> f64 {
         if self.width < Frame::NARROW { 12.0 } else { 16.0 }
     }
 
     /// Returns how far a lane's note stands below its name, if there is room for one.
-    #[doc(hidden)]
     pub fn note(&self) -> Option<f64> {
         (self.lane >= NOTED).then_some(14.0)
     }
 
     /// Returns the area of the playhead's handle at `x`, sized for the text `now`.
-    #[doc(hidden)]
     pub fn knob(&self, x: f64, now: &str) -> Rect {
         let w = labels::width(now, Face::Strong) + 8.0;
         Rect {
@@ -318,14 +302,12 @@ impl Frame {
     }
 
     /// Lists the nodes that have a lane, from the top.
-    #[doc(hidden)]
     pub fn lanes(&self) -> impl Iterator<Item = NodeId> {
         (0..NO_ROW)
             .map_while(|row| Some(NodeId(self.rows.iter().position(|own| *own == row)? as u8)))
     }
 
     /// Returns the y coordinate of a strip's rail.
-    #[doc(hidden)]
     pub fn rail(&self) -> f64 {
         self.height / 2.0
     }
@@ -339,7 +321,6 @@ impl Frame {
     }
 
     /// Returns the y coordinate at which crashes within a node's steps are marked.
-    #[doc(hidden)]
     pub fn pins(&self, node: NodeId) -> f64 {
         self.line(node) - (self.lane / 2.0).min(22.0)
     }

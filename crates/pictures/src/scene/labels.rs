@@ -29,12 +29,10 @@ pub struct Rect {
 }
 
 impl Rect {
-    #[doc(hidden)]
     pub fn around((x, y): (f64, f64), w: f64, h: f64) -> Rect {
         Rect { x: x - w / 2.0, y: y - h / 2.0, w, h }
     }
 
-    #[doc(hidden)]
     pub fn centre(&self) -> (f64, f64) {
         (self.x + self.w / 2.0, self.y + self.h / 2.0)
     }

@@ -26,10 +26,8 @@ pub struct Lane {
     pub line: f64,
     /// The left end of the lane's line, in the content's coordinates.
     pub start: f64,
-    #[doc(hidden)]
     pub colour: &'static str,
     /// The words below the node's name, such as `coordinator`.
-    #[doc(hidden)]
     pub role: String,
 }
 

@@ -10,7 +10,6 @@ const MOST: usize = 600;
 
 /// Lists the numbers of the messages of `plain` that are not sent in `struck`, or no longer arrive there.
 /// Messages correspond if they say the same on the same wire, the first to the first.
-#[doc(hidden)]
 pub fn lapsed_messages(plain: &Timeline, struck: &Timeline) -> Vec<u32> {
     let list = |run: &Timeline| -> Vec<_> {
         let messages = run.index().messages().iter().take(MOST).enumerate();

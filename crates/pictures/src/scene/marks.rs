@@ -54,18 +54,13 @@ pub struct Mark {
     pub label: Option<Label>,
     /// The description for screen readers.
     pub name: String,
-    #[doc(hidden)]
     pub colour: &'static str,
     /// Whether the mark has a round sign, which shows a broken law or a fault without a block.
-    #[doc(hidden)]
     pub has_sign: bool,
     /// Whether the step changes a balance or has a remark.
-    #[doc(hidden)]
     pub is_money: bool,
     /// The number of the message that the step's fault hits.
-    #[doc(hidden)]
     pub message: Option<u32>,
-    #[doc(hidden)]
     pub rank: Rank,
     /// The candidate labels, longest first.
     pub(super) texts: Vec<String>,
@@ -73,7 +68,6 @@ pub struct Mark {
 
 impl Mark {
     /// Returns whether the mark's label is bold. Bold labels are placed first.
-    #[doc(hidden)]
     pub fn is_bold(&self) -> bool {
         self.has_sign || self.is_telling || self.is_money
     }

@@ -43,25 +43,18 @@ use std::rc::Rc;
 pub use ahead::{Flight, TimerTick};
 pub use arrows::Arrow;
 pub use axis::{Break, Flag, Moment, Tick};
-#[doc(hidden)]
 pub use badges::KeyBadge;
 pub use bars::{Bar, BarKind};
-#[doc(hidden)]
 pub use blocks::{BlockKind, LaneBlock};
 pub use frame::{Frame, Viewport};
 pub use lanes::{Band, Lane};
-#[doc(hidden)]
 pub use lapsed::lapsed_messages;
-#[doc(hidden)]
 pub use lettering::{Lettering, Rank};
 pub use marks::{Mark, MarkKind};
-#[doc(hidden)]
 pub use route::{Point, Route};
 pub use scale::Scale;
-#[doc(hidden)]
 pub use story::Focus;
 pub use track::{Ahead, Track, duration, moment};
-#[doc(hidden)]
 pub use track::{Zoom, clock};
 
 use faultline_engine::Timeline;
@@ -83,14 +76,12 @@ pub fn colours(node: usize) -> String {
 }
 
 /// Lists the CSS class of each node's colour. Only competing nodes have a colour; the others are [`GREY`].
-#[doc(hidden)]
 pub fn palette(world: &Simulation) -> Vec<&'static str> {
     let mut own = ["of-1", "of-2", "of-3", "of-4", "of-5", "of-6", "of-7"].into_iter().cycle();
     let machines = world.machines().into_iter();
     machines.map(|it| it.competes().then(|| own.next()).flatten().unwrap_or(GREY)).collect()
 }
 
-#[doc(hidden)]
 pub const GREY: &str = "of-0";
 
 #[derive(Clone, Debug, PartialEq)]
@@ -119,22 +110,17 @@ pub struct Scene {
     pub moments: Vec<Rc<Moment>>,
     /// The description for screen readers.
     pub summary: String,
-    #[doc(hidden)]
     pub blocks: Vec<LaneBlock>,
-    #[doc(hidden)]
     pub badges: Vec<KeyBadge>,
     /// Whether the scene is the figure of an explanation, which shows only the causes.
-    #[doc(hidden)]
     pub is_figure: bool,
     /// The long waits, if the scene is the figure of an explanation.
-    #[doc(hidden)]
     pub waits: Vec<Break>,
     track: Track,
 }
 
 /// The inputs of a layout, other than the run.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct Sight {
     pub viewport: Viewport,
     /// The last step that is drawn.
@@ -198,7 +184,6 @@ impl Scene {
     }
 
     /// Lays out a run as `sight` specifies, regardless of its playhead.
-    #[doc(hidden)]
     pub fn in_sight(timeline: &Timeline, sight: &Sight) -> Scene {
         let mut frame = every_lane(timeline, &sight.viewport);
         if !frame.is_strip {
@@ -217,7 +202,6 @@ impl Scene {
     }
 
     /// Lays out `timeline` and the whole of `earlier` on the same axis. The scene of `earlier` comes first.
-    #[doc(hidden)]
     #[inline(never)]
     pub fn compared(earlier: &Timeline, timeline: &Timeline, sight: &Sight) -> [Scene; 2] {
         let names = [earlier, timeline].map(|run| run.world().names());
@@ -266,19 +250,16 @@ impl Scene {
     }
 
     /// Returns a step's x coordinate in the drawing.
-    #[doc(hidden)]
     pub fn x(&self, step: usize) -> f64 {
         self.track.x(step) + self.shift
     }
 
     /// Returns the fractional step at an x coordinate of the drawing.
-    #[doc(hidden)]
     pub fn step_at(&self, x: f64) -> f64 {
         self.track.step_at(x - self.shift)
     }
 
     /// Lays out the label of a message whose arrow has none, in the drawing's coordinates.
-    #[doc(hidden)]
     pub fn label_on_demand(&self, number: u32) -> Option<Label> {
         let arrows =
             self.arrows.iter().map(|arrow| (arrow.number, &arrow.label, &arrow.short, arrow.route));
@@ -298,7 +279,6 @@ impl Scene {
     }
 
     /// Returns the length that a fault would have, if its `block` ended at an x coordinate of the drawing.
-    #[doc(hidden)]
     pub fn length_at(&self, run: &Timeline, block: &LaneBlock, x: f64) -> Span {
         /// The distance beyond the run's end that adds the fault's length once more.
         const DOUBLING: f64 = 60.0;
@@ -311,7 +291,6 @@ impl Scene {
     }
 
     /// Returns the zoom that magnifies by `factor`, and moves the content at x coordinate `from` to `to`.
-    #[doc(hidden)]
     pub fn zoomed(&self, factor: f64, from: f64, to: f64) -> Zoom {
         const FEWEST_STEPS: f64 = 4.0;
         let ((left, right), length) = (self.track.shares, self.frame.length());

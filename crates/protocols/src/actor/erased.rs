@@ -37,7 +37,6 @@ pub trait AnyActor: Send + Sync {
         self.glance(id, node).into()
     }
 
-    #[doc(hidden)]
     fn remark(&self, _: NodeId, _: &NodeOf<System>, _: &StepRecord) -> Option<Remark> {
         None
     }

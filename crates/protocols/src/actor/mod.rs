@@ -18,8 +18,6 @@ mod opaque;
 mod source;
 mod system;
 
-use std::any::{TypeId, type_name};
-use std::cell::Cell;
 use std::fmt::Debug;
 use std::hash::Hash;
 
@@ -58,24 +56,8 @@ pub trait Actor: Send + Sync + Sized + 'static {
     /// The node's timers. Timers that are due at the same time fire in this type's sort order.
     type Timer: Data + Ord + Timed;
 
-    /// Returns the disk's initial content. An actor must implement either this or the older [`Actor::format`].
-    fn new_disk(&self) -> Self::Disk {
-        // The two defaults call each other. If an actor implements neither, panic before the stack overflows.
-        thread_local!(static FORMATTING: Cell<Option<TypeId>> = const { Cell::new(None) });
-        let (this, outer) = (Some(TypeId::of::<Self>()), FORMATTING.take());
-        assert!(this != outer, "{} must implement Actor::new_disk", type_name::<Self>());
-        FORMATTING.set(this);
-        #[allow(deprecated)]
-        let disk = self.format();
-        FORMATTING.set(outer);
-        disk
-    }
-
-    /// Returns the same as [`Actor::new_disk`], under its old name.
-    #[deprecated(note = "use `Actor::new_disk`")]
-    fn format(&self) -> Self::Disk {
-        self.new_disk()
-    }
+    /// Returns the disk's initial content.
+    fn new_disk(&self) -> Self::Disk;
 
     /// Starts the node, for the first time or after a crash, and returns its initial memory.
     fn boot(&self, cx: &mut Cx<'_, '_, Self>) -> Self::Memory;
@@ -122,7 +104,6 @@ pub trait Actor: Send + Sync + Sized + 'static {
 
     /// Returns a remark for the pictures on what a step has found that no state records.
     /// The node is given as it is after the step.
-    #[doc(hidden)]
     fn remark(&self, _node: &Seen<'_, Self>, _step: &StepRecord) -> Option<Remark> {
         None
     }

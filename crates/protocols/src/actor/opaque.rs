@@ -142,7 +142,6 @@ impl Message {
     }
 
     /// Names the message's type, which its hash leaves out. Unlike a `TypeId`, the name is the same in every build.
-    #[doc(hidden)]
     pub fn kind(&self) -> &'static str {
         self.0.kind()
     }

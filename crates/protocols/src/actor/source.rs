@@ -5,10 +5,8 @@ use crate::wording::Phrase;
 /// The SQL or Python that a node runs.
 #[derive(Clone, Debug)]
 pub struct Source {
-    #[doc(hidden)]
     pub title: Phrase,
     /// Each line with its number in the file.
-    #[doc(hidden)]
     pub lines: Vec<(u32, String)>,
 }
 
@@ -16,12 +14,9 @@ pub struct Source {
 #[derive(Clone, Debug)]
 pub struct Cursor {
     /// The line's number in the file.
-    #[doc(hidden)]
     pub line: u32,
     /// Whether that line has yet to run.
-    #[doc(hidden)]
     pub is_ready: bool,
     /// The name and value of each Python variable. SQL variables are in each step's `Trail` instead.
-    #[doc(hidden)]
     pub values: Vec<(String, String)>,
 }

@@ -49,7 +49,6 @@ pub struct System {
     pub commands: Vec<(NodeId, Message)>,
     pub laws: &'static [Law],
     /// Whether timers that are due at the same time may fire in any order. See `System::interleaving`.
-    #[doc(hidden)]
     pub interleaves: bool,
     pub(crate) dialect: &'static Dialect,
     /// Returns a message's text. An arena replaces it where a setting changes what is on the wire.

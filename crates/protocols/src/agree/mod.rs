@@ -44,7 +44,6 @@ use crate::{Arena, Outcome, Role};
 pub use laws::LAWS;
 use phone::Phone;
 use shared_gateway::{SharedGateway, SubmitAt};
-#[doc(hidden)]
 pub use words::DEPOSIT_AT;
 use words::QUANTITIES;
 pub use words::WORKLOAD;

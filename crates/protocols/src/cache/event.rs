@@ -158,7 +158,6 @@ pub static FORGETS: Verb = Verb {
 };
 
 /// The words for [`FORGETS`] when a timer causes it.
-#[doc(hidden)]
 pub static FORGETS_EXPIRED: Verb = Verb {
     label: Text::new("expires", "缓存过期"),
     says: |_| Text::new("{who} drops the balance, which has expired", "{who}缓存的余额过期了"),

@@ -26,7 +26,6 @@ mod waste;
 pub mod wire;
 mod words;
 
-#[doc(hidden)]
 pub use words::EXPTIME;
 
 use std::sync::Arc;

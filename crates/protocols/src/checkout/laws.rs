@@ -6,23 +6,19 @@ use faultline_kernel::text::Text;
 use super::{DATABASE, PROVIDER};
 use crate::ledger::{Booked, Claim, Claimed, Fact, Law, Payment, Score, Verdict};
 
-pub const LAWS: [Law; 4] = [
+pub const LAWS: [Law; 5] = [
     Law::AN_ORDER_IS_SHIPPED_ONCE,
     Law::ONLY_A_PAID_ORDER_IS_SHIPPED,
     Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED,
     Law::A_STATUS_NEVER_GOES_BACK,
+    Law::A_PURCHASE_IS_PAID_ONCE,
 ];
-
-/// All of the arena's laws. [`LAWS`] cannot grow, because its length is part of its released type.
-pub(super) const ALL_LAWS: [Law; 5] =
-    [LAWS[0], LAWS[1], LAWS[2], LAWS[3], Law::A_PURCHASE_IS_PAID_ONCE];
 
 pub(super) const GONE_BACK: Claim =
     Claim { lane: DATABASE, kind: Claimed::Breaks(3), whose: DATABASE };
 
 impl Law {
     /// Tells whether a breach only leaves somebody waiting for an answer, with all money where it belongs.
-    #[doc(hidden)]
     pub fn costs_only_time(self) -> bool {
         self.is_of_the_end && self != Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED
     }
@@ -71,7 +67,6 @@ impl Law {
         },
     };
 
-    #[doc(hidden)]
     pub const A_PURCHASE_IS_PAID_ONCE: Law = Law {
         name: "a_purchase_is_paid_once",
         title: Text::new("A purchase is paid once", "一次购买只付一次款"),

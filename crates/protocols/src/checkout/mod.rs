@@ -39,7 +39,6 @@ use crate::{Arena, Outcome, Role};
 use customer::Customer;
 use database::ShopDatabase;
 use handler::{Attempts, Shop, Task};
-use laws::ALL_LAWS;
 pub use laws::LAWS;
 use provider::Provider;
 use server::Server;
@@ -52,7 +51,7 @@ protocols! {
 pub static ARENA: Arena = Arena {
     id: "checkout",
     title: Text::new("Checkout: the provider’s notification of a payment", "收银台：支付回调"),
-    laws: &ALL_LAWS,
+    laws: &LAWS,
     verbs: &event::VERBS,
     payment: Text::new("Order {id}", "订单 {id}"),
     account: Text::new("{owner}", "{owner}"),
@@ -131,7 +130,7 @@ fn open(settings: &Settings, shop: Shop, returns: bool) -> Simulation {
     ];
     members.extend(shop.uses_redis.then(|| Member::new("redis", Role::Server, redis::Redis)));
     let commands = vec![(CUSTOMER, Message::new(Submit(Text::new("order", "订单"), ORDER)))];
-    let system = System::new(settings, &ALL_LAWS, members, commands, |from, to| {
+    let system = System::new(settings, &LAWS, members, commands, |from, to| {
         if [from, to].iter().any(|end| end.name == "database" || end.name == "redis") {
             Link { delivery: Delivery::Fifo, latency: (Span::ms(1), Span::ms(2)) }
         } else {

@@ -2,7 +2,7 @@
 
 use faultline_kernel::text::Text;
 
-use super::ALL_LAWS;
+use super::LAWS;
 use crate::trial::{Trial, Trials};
 
 pub(super) static TRIALS: Trials = Trials {
@@ -13,7 +13,7 @@ pub(super) static TRIALS: Trials = Trials {
         "表中是订单的结果。每一格都是一次运行，点开就能看到经过。每种实现先列全部修复后的设置，再列各种错误。",
     ),
     script: "at 0s submit order 42\n",
-    laws: &ALL_LAWS,
+    laws: &LAWS,
     hides: None,
     all: &[
         Trial {

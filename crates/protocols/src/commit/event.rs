@@ -6,7 +6,7 @@ use super::message::event as message;
 use crate::event::Verb;
 use crate::lock::event::{MEETS_GAP, RAISES, SLEEPS};
 
-pub static VERBS: [&Verb; 21] = [
+pub static VERBS: &[&Verb] = &[
     &SUBMITS,
     &ASKS,
     &ACKNOWLEDGES,
@@ -28,40 +28,29 @@ pub static VERBS: [&Verb; 21] = [
     &DECIDES_ALONE,
     &CONTRADICTS,
     &TOTALS,
+    &FINDS_NOTHING,
+    &BARS,
+    &CALLS,
+    &TIMES_OUT,
+    &GETS_REFUSAL,
+    &LOGS,
+    &RETURNS,
+    &RAISES,
+    &SLEEPS,
+    &MEETS_GAP,
+    &KNOWS_KEY,
+    &message::INSERTS_ROW,
+    &message::SENDS_COMMIT,
+    &message::MARKS,
+    &message::STORES_HALF,
+    &message::QUEUES,
+    &message::CHECKS_BACK,
+    &message::DROPS_HALF,
+    &message::REFUSES_COMMIT,
+    &message::DROPS_JOB,
 ];
 
-/// All of the arena's verbs. [`VERBS`] cannot grow, because its length is part of its released type.
-pub(super) static ALL: [&Verb; 41] = {
-    let mut all = [&BARS; 41];
-    let (released, later) = all.split_at_mut(VERBS.len());
-    released.copy_from_slice(&VERBS);
-    later.copy_from_slice(&[
-        &FINDS_NOTHING,
-        &BARS,
-        &CALLS,
-        &TIMES_OUT,
-        &GETS_REFUSAL,
-        &LOGS,
-        &RETURNS,
-        &RAISES,
-        &SLEEPS,
-        &MEETS_GAP,
-        &KNOWS_KEY,
-        &message::INSERTS_ROW,
-        &message::SENDS_COMMIT,
-        &message::MARKS,
-        &message::STORES_HALF,
-        &message::QUEUES,
-        &message::CHECKS_BACK,
-        &message::DROPS_HALF,
-        &message::REFUSES_COMMIT,
-        &message::DROPS_JOB,
-    ]);
-    all
-};
-
 /// A bank is asked to book or prepare under a key that another transfer has used.
-#[doc(hidden)]
 pub static KNOWS_KEY: Verb = Verb {
     name: "knows-key",
     label: Text::new("known key", "键已用过"),
@@ -341,7 +330,6 @@ pub static TOTALS: Verb = Verb {
 // The events of a user's program
 
 /// A call to a bank. `operation` is an index into `Operation::ALL`, and `keyed` is 1 if the call has a key.
-#[doc(hidden)]
 pub static CALLS: Verb = Verb {
     name: "calls-bank",
     label: Text::new("calls the bank", "调用银行"),
@@ -349,7 +337,6 @@ pub static CALLS: Verb = Verb {
     says: |_| Text::new("{who} calls {node} in line {line}", "{who}在第 {line} 行调用 {node}"),
 };
 
-#[doc(hidden)]
 pub static TIMES_OUT: Verb = Verb {
     name: "times-out",
     label: Text::new("time-out", "超时"),
@@ -359,7 +346,6 @@ pub static TIMES_OUT: Verb = Verb {
     },
 };
 
-#[doc(hidden)]
 pub static GETS_REFUSAL: Verb = Verb {
     name: "is-refused",
     label: Text::new("is refused", "被拒绝"),
@@ -367,7 +353,6 @@ pub static GETS_REFUSAL: Verb = Verb {
     says: |_| Text::new("{who} gets Refused in line {line}", "{who}在第 {line} 行遇到 Refused"),
 };
 
-#[doc(hidden)]
 pub static LOGS: Verb = Verb {
     name: "logs",
     label: Text::new("writes log", "写日志"),
@@ -375,7 +360,6 @@ pub static LOGS: Verb = Verb {
     says: |_| Text::new("{who} writes to its log in line {line}", "{who}在第 {line} 行写日志"),
 };
 
-#[doc(hidden)]
 pub static RETURNS: Verb = Verb {
     name: "returns",
     label: Text::new("returns", "返回"),

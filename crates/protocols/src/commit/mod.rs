@@ -54,7 +54,6 @@ use crate::simulation::Simulation;
 use crate::{Arena, Outcome, Role};
 use audit::Auditor;
 pub use laws::{ALL_LAWS, ISOLATED, LAWS};
-#[doc(hidden)]
 pub use python::{program_situation, series};
 pub use words::WORKLOAD;
 
@@ -80,7 +79,7 @@ pub static ARENA: Arena = Arena {
     id: "commit",
     title: Text::new("Commit: one transfer, several banks", "提交：一笔转账，多家银行"),
     laws: &ALL_LAWS,
-    verbs: &event::ALL,
+    verbs: event::VERBS,
     payment: Text::new("Transfer {id}", "转账 #{id}"),
     account: Text::new("{owner}", "{owner}"),
     bars: Text::new(
@@ -96,7 +95,6 @@ pub static ARENA: Arena = Arena {
 };
 
 /// The outcome of a transfer that is pending when its customer gives up. The books do not tell what blocks it.
-#[doc(hidden)]
 pub const BLOCKED: Text = Text::new("blocked", "阻塞");
 
 /// Describes the transfer's current outcome.
@@ -130,7 +128,6 @@ fn outcome(transfer: &Payment) -> Outcome {
 
 pub const TRANSFER: PaymentId = PaymentId(7);
 /// The id of the second transfer.
-#[doc(hidden)]
 pub const SECOND: PaymentId = PaymentId(8);
 pub const AMOUNT: Cents = Cents::whole(100);
 

@@ -35,7 +35,6 @@ pub struct Account {
 
 impl Account {
     /// The owner of a bank's own account, from which customers are credited.
-    #[doc(hidden)]
     pub const CLEARING: &'static str = "clearing";
 }
 
@@ -200,7 +199,6 @@ impl Books {
     }
 
     /// Returns the money in transit: the amount that pending payments have debited but not yet credited.
-    #[doc(hidden)]
     pub fn on_its_way(&self) -> Cents {
         let open = self.payments.iter().filter(|it| it.booked(Booked::Pending).next().is_some());
         let done = open.flat_map(|payment| payment.booked(Booked::Done));

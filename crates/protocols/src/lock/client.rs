@@ -122,7 +122,6 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
     /// Returns how much of the lease would be left if the pending request were granted now.
     /// Returns `None` unless the client is acquiring the lock and checks the time.
     /// `remaining` returns the time left on one of the client's timers.
-    #[doc(hidden)]
     fn lease_left(
         &self,
         _client: &Self::Client,
@@ -132,7 +131,6 @@ pub trait Lock: Clone + Debug + Send + Sync + 'static {
     }
 
     /// Returns a worker that this client must wait for to get the lock, if no server's card shows the wait.
-    #[doc(hidden)]
     fn awaited(&self, _client: &Self::Client) -> Option<NodeId> {
         None
     }

@@ -4,7 +4,7 @@ use faultline_kernel::text::Text;
 
 use crate::event::Verb;
 
-pub static VERBS: [&Verb; 24] = [
+pub static VERBS: &[&Verb] = &[
     &SUBMITS,
     &ASKS,
     &ACQUIRES,
@@ -29,14 +29,8 @@ pub static VERBS: [&Verb; 24] = [
     &SLEEPS,
     &RAISES,
     &MEETS_GAP,
+    &RECOGNISES,
 ];
-
-/// All verbs of the arena. [`VERBS`] cannot grow, because its length is part of its released type.
-pub(super) static ALL: [&Verb; 25] = {
-    let mut all = [&RECOGNISES; 25];
-    all.split_at_mut(VERBS.len()).0.copy_from_slice(&VERBS);
-    all
-};
 
 pub static SUBMITS: Verb = Verb {
     name: "submits",
@@ -263,7 +257,6 @@ pub static RAISES: Verb = Verb {
     says: |_| Text::new("{who} raises an exception in line {line}", "{who}在第 {line} 行抛出异常"),
 };
 
-#[doc(hidden)]
 pub static MEETS_GAP: Verb = Verb {
     name: "cannot-tell",
     label: Text::new("not simulated", "无法模拟"),

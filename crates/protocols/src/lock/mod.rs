@@ -39,7 +39,6 @@ mod trials;
 pub mod wire;
 mod words;
 pub mod worker;
-#[doc(hidden)]
 pub mod workload;
 pub mod zookeeper;
 
@@ -91,7 +90,7 @@ pub static ARENA: Arena = Arena {
     id: "lock",
     title: Text::new("Lock: one order, several workers", "锁：一个订单，多个 worker"),
     laws: &laws::LAWS,
-    verbs: &event::ALL,
+    verbs: event::VERBS,
     payment: Text::new("Order {id}", "订单 {id}"),
     account: Text::new("{owner}", "{owner}"),
     bars: Text::new(

@@ -77,7 +77,6 @@ pub(super) const WORKERS: Quantity = Quantity {
     range: Range::Count { default: 2, least: 2, most: 6 },
 };
 
-#[doc(hidden)]
 pub const WORK: Quantity = Quantity {
     name: "work",
     title: Text::new("Work", "处理时长"),

@@ -12,9 +12,6 @@ use super::http;
 use super::transfer::TransferCall;
 use crate::ledger::PaymentId;
 
-#[allow(deprecated)]
-pub use super::compat::{Call, exception, from_redis, nothing, text};
-
 /// The index of one of a worker's connections or concurrent sleeps. A channel has at most one request and one timer.
 pub(crate) type Channel = u8;
 

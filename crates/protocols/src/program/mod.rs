@@ -8,17 +8,13 @@
 
 pub(crate) mod answers;
 pub mod call;
-mod compat;
 mod coverage;
 mod display;
 pub(crate) mod gap;
 mod http;
 pub mod recipes;
-#[doc(hidden)]
 pub mod recording;
-#[doc(hidden)]
 pub mod settings;
-#[doc(hidden)]
 pub mod transfer;
 
 use std::collections::HashMap;
@@ -31,12 +27,7 @@ use faultline_kernel::services::redis::lua;
 use faultline_python::{Data, Paused, Reply};
 
 use call::{Channel, Need, Start};
-#[allow(deprecated)]
-pub use compat::{Call, is_awaited};
-#[doc(hidden)]
 pub use coverage::{Coverage, Lines};
-#[doc(hidden)]
-pub use lua::{Server as LuaServer, connect_runner as connect_lua_runner};
 use recording::Recording;
 
 /// A function that runs a program with the given replies. It returns `None` until the interpreter is loaded.
@@ -49,7 +40,6 @@ static AWAITED: [AtomicBool; 2] = [AtomicBool::new(false), AtomicBool::new(false
 
 /// The language of a user's program. A browser loads the interpreter for each language on demand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Language {
     Python,
     Sql,
@@ -71,13 +61,11 @@ pub fn connect(interpreter: Interpreter, scripts: lua::Interpreter) {
 }
 
 /// Returns the language of a program that was run before its interpreter had been loaded.
-#[doc(hidden)]
 pub fn awaited() -> Option<Language> {
     let mut all = [Language::Python, Language::Sql].into_iter();
     all.find(|it| AWAITED[*it as usize].load(Ordering::Relaxed))
 }
 
-#[doc(hidden)]
 pub fn note_awaited(language: Language, is_awaited: bool) {
     AWAITED[language as usize].store(is_awaited, Ordering::Relaxed);
 }
@@ -96,7 +84,6 @@ fn run(text: &str, replies: &[Reply]) -> Option<Paused> {
 }
 
 /// A real Python that runs programs in place of our interpreter.
-#[doc(hidden)]
 pub trait RealPython: Send + Sync {
     fn run(&self, replies: &[Reply]) -> Paused;
 
@@ -109,7 +96,6 @@ static REAL: OnceLock<(String, Arc<dyn RealPython>)> = OnceLock::new();
 
 /// Runs this source in `python` from now on.
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub fn use_real_python(source: &str, python: Arc<dyn RealPython>) {
     let _ = REAL.set((source.trim_end().into(), python));
 }
@@ -141,10 +127,6 @@ pub struct Next {
 pub struct Place {
     /// A hash of the program's state. Places with equal hashes behave the same from here on.
     state: u128,
-    /// The pending call. It is valid only in places that [`Program::after`] takes and returns.
-    #[allow(deprecated)]
-    #[deprecated(note = "use `faultline_python::Paused::call`")]
-    pub call: Call,
     pub(crate) need: Need,
     /// The requests and timers that the program begins before it waits.
     pub(crate) starts: Vec<(Channel, Start)>,
@@ -211,7 +193,6 @@ impl Program {
     }
 
     /// Creates a program with an empty cache of steps.
-    #[doc(hidden)]
     pub fn anew(text: &str) -> Arc<Program> {
         Arc::new(Program {
             text: text.into(),
@@ -227,7 +208,6 @@ impl Program {
     }
 
     /// Returns the text without the calls that were recorded below it.
-    #[doc(hidden)]
     pub fn source(&self) -> &str {
         recording::source(&self.text)
     }
@@ -239,19 +219,16 @@ impl Program {
     }
 
     /// Names the real Python that runs the program, or whose calls were recorded.
-    #[doc(hidden)]
     pub fn versions(&self) -> Option<String> {
         let recorded = || self.recording.as_ref().map(|it| it.versions.clone());
         self.real_python().map(RealPython::versions).or_else(recorded)
     }
 
     /// Returns what the program has done since [`Program::forget_coverage`].
-    #[doc(hidden)]
     pub fn coverage(&self) -> Coverage {
         lock(&self.coverage).clone()
     }
 
-    #[doc(hidden)]
     pub fn forget_coverage(&self) {
         *lock(&self.coverage) = Coverage::default();
     }
@@ -261,7 +238,6 @@ impl Program {
     }
 
     /// Guesses, without running the program, whether it sends HTTP requests other than through the module `bank`.
-    #[doc(hidden)]
     pub fn may_use_http(&self) -> bool {
         self.versions().is_some() || self.source().contains("requests")
     }
@@ -296,7 +272,6 @@ impl Program {
     }
 
     /// Returns the [`Program::trouble`] of a program that must define `transfer`, or else `pay`.
-    #[doc(hidden)]
     pub fn trouble_as(&self, is_transfer: bool) -> Option<(u32, String)> {
         let request = if is_transfer {
             transfer::request(crate::commit::TRANSFER.0)
@@ -317,8 +292,6 @@ impl Program {
         Arc::clone(self.start.get_or_init(|| {
             let start = Place {
                 state: 0,
-                #[allow(deprecated)]
-                call: Call::Order,
                 need: Need::Order,
                 starts: Vec::new(),
                 line: 0,
@@ -366,17 +339,7 @@ impl Program {
         let mut places = lock(&self.places);
         let place = places.entry(state).or_insert_with(|| {
             let ((need, starts), next) = (call::read(&name, &arguments), Mutex::default());
-            Arc::new(Place {
-                state,
-                #[allow(deprecated)]
-                call: Call::Order,
-                need,
-                starts,
-                line,
-                variables,
-                replies,
-                next,
-            })
+            Arc::new(Place { state, need, starts, line, variables, replies, next })
         });
         Some((Next { place: Arc::clone(place), ended }, lines))
     }

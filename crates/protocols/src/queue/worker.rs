@@ -78,7 +78,6 @@ pub trait Feed: Clone + Debug + Send + Sync + 'static {
     }
 
     /// Adds the worker's deadline to its card. `remaining` returns the time left on one of the feed's timers.
-    #[doc(hidden)]
     fn with_deadline(
         &self,
         _: &Self::Client,

@@ -103,13 +103,11 @@ impl Knobs {
     }
 
     /// Tells whether the user's program defines `transfer(id)`.
-    #[doc(hidden)]
     pub fn run_transfers(&self) -> bool {
         self.switches.contains(&transfer::CALLS)
     }
 
     /// Returns the language of the user's program, as declared by the built-in protocol that has these switches.
-    #[doc(hidden)]
     pub fn language(&self) -> Option<Language> {
         match descriptor::languages().find(|(_, entry)| entry.knobs.switches == self.switches) {
             Some((language, _)) => Some(language),
@@ -185,7 +183,6 @@ pub enum SettingError {
 
 impl SettingError {
     /// Proposes a time in the setting's range for a number without a unit: `60s` for `60`.
-    #[doc(hidden)]
     pub fn with_unit(&self) -> Option<String> {
         let SettingError::OutOfRange { value, least, most, .. } = self else { return None };
         if !value.ends_with(|sign: char| sign.is_ascii_digit()) {
@@ -247,7 +244,6 @@ impl Settings {
     }
 
     /// Returns the program if it is in this language.
-    #[doc(hidden)]
     pub fn program_in(&self, language: Language) -> Option<&Arc<Program>> {
         let program = self.program()?;
         if self.knobs.language() == Some(language) { Some(program) } else { None }
@@ -315,7 +311,6 @@ impl Settings {
     }
 
     /// Tells whether the protocol lists this setting among its [`Knobs`].
-    #[doc(hidden)]
     pub fn offers(&self, name: &str) -> bool {
         self.get(name).is_some()
     }

@@ -97,7 +97,6 @@ impl Simulation {
     }
 
     /// Returns a new simulation of the same system, in its initial state, that uses the terms of `dialect`.
-    #[doc(hidden)]
     pub fn speaking(&self, dialect: &'static Dialect) -> Simulation {
         let mut system = System::clone(self.0.protocol());
         system.dialect = dialect;
@@ -105,24 +104,20 @@ impl Simulation {
     }
 
     /// Finds a law by name. The law's texts use the protocol's own terms.
-    #[doc(hidden)]
     pub fn law(&self, name: &str) -> Option<Law> {
         self.laws().iter().copied().find(|law| law.name == name)
     }
 
-    #[doc(hidden)]
     pub fn dialect(&self) -> &'static Dialect {
         self.0.protocol().dialect
     }
 
     /// Returns `law` with texts that describe how it is broken in the current world.
-    #[doc(hidden)]
     pub fn as_broken(&self, law: Law) -> Law {
         (self.dialect().as_broken)(law, &self.0)
     }
 
     /// Lists the names of the requests. The list is empty if the arena identifies requests by number.
-    #[doc(hidden)]
     pub fn calls(&self) -> &[String] {
         &self.0.protocol().calls
     }
@@ -162,7 +157,6 @@ impl Simulation {
     }
 
     /// Tells whether the nodes' statements may interleave: timers that are due together may fire in any order.
-    #[doc(hidden)]
     pub fn interleaves(&self) -> bool {
         self.world().protocol().interleaves
     }
@@ -213,7 +207,6 @@ impl Simulation {
     }
 
     /// Lists a node's timers, in canonical order.
-    #[doc(hidden)]
     pub fn timers(&self, id: NodeId) -> Vec<TimerView> {
         let Some(node) = self.0.node(id) else { return Vec::new() };
         let timers = node.life.process().into_iter().flat_map(|process| &process.timers);
@@ -232,13 +225,11 @@ impl Simulation {
             .collect()
     }
 
-    #[doc(hidden)]
     pub fn badge(&self, id: NodeId) -> Option<Phrase> {
         self.0.protocol().glance(id, self.0.node(id)?).badge
     }
 
     /// Lists the kind of each machine, in the order of the nodes.
-    #[doc(hidden)]
     pub fn machines(&self) -> Vec<Machine> {
         let members = self.0.protocol().members.iter();
         members.map(|it| it.actor.machine().unwrap_or(Machine::usual_for(it.role))).collect()
@@ -249,13 +240,11 @@ impl Simulation {
     }
 
     /// Returns a node's position in the SQL or Python that it runs.
-    #[doc(hidden)]
     pub fn cursor(&self, id: NodeId) -> Option<Cursor> {
         self.0.protocol().members.get(id.index())?.actor.cursor(id, self.0.node(id)?)
     }
 
     /// Returns a node's card without its unsynced writes, or `None` if it has no such writes.
-    #[doc(hidden)]
     pub fn durable_card(&self, id: NodeId) -> Option<Card> {
         let node = self.0.node(id).filter(|node| node.disk.unsynced() > 0)?;
         let durable = NodeOf::<System> { disk: node.disk.durable(), ..node.clone() };
@@ -280,7 +269,6 @@ impl Simulation {
     }
 
     /// Lists the commands outside the workload, which can be given repeatedly.
-    #[doc(hidden)]
     pub fn further_commands(&self) -> Vec<CommandView> {
         let view = |(nth, (node, command)): (u16, &(NodeId, Message))| CommandView {
             nth,
@@ -292,7 +280,6 @@ impl Simulation {
     }
 
     /// Returns a command's short label, such as `order 42`.
-    #[doc(hidden)]
     pub fn command_label(&self, nth: u16) -> Phrase {
         match self.0.command(nth) {
             Some((_, command)) => label(&command, self.0.protocol()),
@@ -342,7 +329,6 @@ fn label(command: &Message, system: &System) -> Phrase {
 }
 
 /// Looks up the name of the request `id` in [`Simulation::calls`].
-#[doc(hidden)]
 pub fn call_name(calls: &[String], id: PaymentId) -> Option<&String> {
     calls.get((id.0 as usize).checked_sub(1)?)
 }

@@ -24,7 +24,6 @@ impl Event {
     }
 
     /// Returns the event's label on the timeline.
-    #[doc(hidden)]
     pub fn label(&self) -> Text {
         match self.number("rows") {
             Some(0) => Text::new("changes no row", "影响 0 行"),
@@ -35,7 +34,6 @@ impl Event {
 
 impl StepRecord {
     /// Tells whether the step sends a heartbeat or a ping.
-    #[doc(hidden)]
     pub fn sends_heartbeat(&self) -> bool {
         self.sent.iter().any(
             |sent| matches!(&sent.short, Phrase::Words(text, _) if SIGNS_OF_LIFE.contains(text)),
@@ -43,26 +41,10 @@ impl StepRecord {
     }
 
     /// Returns the node that has crashed in the middle of this step.
-    #[doc(hidden)]
     pub fn crashed_mid_step(&self) -> Option<NodeId> {
-        if !self.unsent.is_empty() || self.crashed_saving() { self.node } else { None }
-    }
-
-    /// Tells whether the node crashed in this step between sending a message and syncing a write.
-    #[doc(hidden)]
-    pub fn crashed_saving(&self) -> bool {
-        self.changes.first() == Some(&LOST_WRITE)
+        if !self.unsent.is_empty() || self.crashed_saving { self.node } else { None }
     }
 }
-
-/// The marker that comes first among a step's changes if [`Action::SAVING`] strikes in it. A new field in
-/// [`StepRecord`] would break the released API.
-static LOST_WRITE: Change = Change {
-    on_disk: false,
-    label: Phrase::Words(Text::new("write after sending", "发送之后的写入"), Vec::new()),
-    before: None,
-    after: Some(Phrase::Words(Text::new("lost in the crash", "因崩溃而丢失"), Vec::new())),
-};
 
 /// A message that was sent in a step, as text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -133,6 +115,8 @@ pub struct StepRecord {
     /// The calls to shared objects, and the answers, that the node recorded in this step.
     pub calls: Vec<Passing>,
     pub changes: Vec<Change>,
+    /// Whether the node crashed in this step between sending a message and syncing a write.
+    pub crashed_saving: bool,
     /// Whether the step changed the node's disk and left no write unsynced.
     pub forced: bool,
 }
@@ -145,7 +129,7 @@ pub(super) fn record(world: &World, step: &Step, outcome: Outcome<System>) -> St
         _ => None,
     };
     let System { dialect, message_words, .. } = world.protocol();
-    let lost_write = outcome.crashed_saving().then(|| LOST_WRITE.clone());
+    let crashed_saving = outcome.crashed_saving();
     let (mut events, mut calls) = (Vec::new(), Vec::new());
     for happening in outcome.events {
         match happening {
@@ -159,6 +143,7 @@ pub(super) fn record(world: &World, step: &Step, outcome: Outcome<System>) -> St
     StepRecord {
         step: *step,
         node,
+        crashed_saving,
         rule: outcome.rule.map(|rule| rule.0),
         fired: outcome.fired.map(|timer| timer.words()),
         submitted: command.as_ref().map(|command| label(command, world.protocol())),
@@ -211,9 +196,6 @@ pub(super) fn record(world: &World, step: &Step, outcome: Outcome<System>) -> St
                 .filter(|after| !(is_replica && after.has_same_memory_and_disk(&before)));
             let mut changes =
                 after.map_or_else(Vec::new, |after| changes(glance(&before), glance(after)));
-            if let Some(lost_write) = lost_write {
-                changes.insert(0, lost_write);
-            }
             changes
         }),
     }

@@ -7,17 +7,14 @@ use faultline_kernel::text::Text;
 
 use crate::ledger::{Booked, Claim, Claimed, Fact, Law, Payment, Score};
 
-pub const LAWS: [Law; 5] = [
+pub const LAWS: [Law; 6] = [
     Law::NO_WALLET_IS_OVERDRAWN,
     Law::NO_UPDATE_IS_LOST,
     Law::NOTHING_IS_PAID_TWICE,
     Law::NO_NEVER_QUERY_FINDS_A_ROW,
     Law::EVERY_STATEMENT_IS_SIMULATED,
+    Law::A_SERIAL_ORDER_GIVES_THE_RESULT,
 ];
-
-/// All laws of the arena. [`LAWS`] lacks the last one, because its length is part of the library's interface.
-pub(super) const ALL: [Law; 6] =
-    [LAWS[0], LAWS[1], LAWS[2], LAWS[3], LAWS[4], Law::A_SERIAL_ORDER_GIVES_THE_RESULT];
 
 /// The names of the built-in recipes' `never` queries, in the order of their laws.
 const QUERIES: [&str; 3] = ["overdraft", "lost_update", "paid_twice"];
@@ -78,7 +75,6 @@ impl Law {
         facts: |score, _| breaches(score, ANY_QUERY),
     };
 
-    #[doc(hidden)]
     pub const A_SERIAL_ORDER_GIVES_THE_RESULT: Law = Law {
         name: "a_serial_order_gives_the_result",
         title: Text::new("A serial order gives the result", "结果与某个串行顺序一致"),
@@ -107,7 +103,7 @@ impl Law {
     };
 }
 
-/// Returns the facts of the law at index `law` of [`ALL`]: whether it is broken, and which calls have committed a
+/// Returns the facts of the law at index `law` of [`LAWS`]: whether it is broken, and which calls have committed a
 /// change. The latter let `why` follow the commits.
 fn breaches(score: &Score, law: u8) -> Vec<Fact> {
     let is_broken = Claimed::Breaks(law).among(&score.claims).next().is_some();

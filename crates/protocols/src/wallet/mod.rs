@@ -16,15 +16,11 @@
 
 mod app;
 mod books;
-#[doc(hidden)]
 pub mod coverage;
 mod database;
-#[doc(hidden)]
 pub mod event;
-#[doc(hidden)]
 pub mod ids;
 mod laws;
-#[doc(hidden)]
 pub mod observer;
 mod own;
 pub(super) mod playground;
@@ -32,9 +28,7 @@ mod recipes;
 mod redis;
 mod refunds;
 mod serial;
-#[doc(hidden)]
 pub mod source;
-#[doc(hidden)]
 pub mod transcript;
 mod trials;
 mod unread;
@@ -46,7 +40,6 @@ use std::sync::Arc;
 
 use faultline_kernel::text::Text;
 use faultline_kernel::{Delivery, Link, NodeId, Span};
-#[doc(hidden)]
 pub use faultline_sql::{Anomaly, Marked, Refusal};
 use faultline_sql::{Engine, Level, Recipe, SerialOrders};
 
@@ -62,14 +55,10 @@ use books::Books;
 use database::Database;
 
 pub use laws::LAWS;
-#[doc(hidden)]
 pub use own::{begins_call, call_names};
-#[doc(hidden)]
 pub use recipes::{OWN, text_of};
-#[doc(hidden)]
 pub use serial::{SERIAL_CHECK, anomaly, serial_doubt};
 pub use source::connect;
-#[doc(hidden)]
 pub use words::{ENGINE, ISOLATION, ROW_COUNT};
 
 protocols! {
@@ -95,7 +84,7 @@ protocols! {
 pub static ARENA: Arena = Arena {
     id: "wallet",
     title: Text::new("Wallet: two payments at once, in SQL", "钱包：用 SQL 同时处理两笔付款"),
-    laws: &laws::ALL,
+    laws: &LAWS,
     verbs: &event::VERBS,
     payment: Text::new("Payment {id}", "付款 #{id}"),
     account: Text::new("{owner}", "{owner}"),
@@ -236,7 +225,6 @@ fn members(
 }
 
 /// Parses a protocol's SQL for the selected engine. Returns `None` if it is refused or the parser is not loaded.
-#[doc(hidden)]
 pub fn recipe_of(id: &str, settings: &Settings) -> Option<Arc<Recipe>> {
     source::recipe(text_of(id, settings), engine(settings))?.ok()
 }
@@ -247,13 +235,11 @@ fn disks<T: 'static>(world: &World) -> impl Iterator<Item = &T> {
 }
 
 /// Finds the reason why a world's SQL cannot be simulated, either from the start or from this point on.
-#[doc(hidden)]
 pub fn refusal(world: &World) -> Option<&Refusal> {
     statement_refusal(world).or_else(|| serial_doubt(world))
 }
 
 /// Finds the refusal of the file or of a statement, without running the serial check.
-#[doc(hidden)]
 pub fn statement_refusal(world: &World) -> Option<&Refusal> {
     let mut all = (disks::<unread::Unread>(world).map(|it| &it.0))
         .chain(disks::<app::Request>(world).map(|it| &it.refusal))
@@ -262,13 +248,11 @@ pub fn statement_refusal(world: &World) -> Option<&Refusal> {
 }
 
 /// Lists the names of the `never` queries that find a committed row.
-#[doc(hidden)]
 pub fn found(world: &World) -> impl Iterator<Item = &String> {
     disks::<database::Stored>(world).flat_map(|it| &it.found)
 }
 
 /// Lists the application servers that have committed a change.
-#[doc(hidden)]
 pub fn writers(world: &World) -> impl Iterator<Item = NodeId> {
     disks::<database::Stored>(world).flat_map(|it| it.writers.iter().copied())
 }

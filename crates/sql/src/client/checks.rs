@@ -9,7 +9,6 @@ pub type Check = (u32, usize);
 
 impl Call {
     /// Lists the checks that follow an answer, or else a lock or an unlock in Redis. Each comes with the step that it leads to.
-    #[doc(hidden)]
     pub fn checks_after(&self, recipe: &Recipe, answer: Option<&Answer>) -> Vec<(Check, usize)> {
         let (mut call, mut decided) = (self.clone(), Vec::new());
         match answer {

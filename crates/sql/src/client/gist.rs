@@ -16,7 +16,6 @@ fn is_short(text: &str) -> bool {
 impl Recipe {
     /// Names a statement by its guard, or else by what it reads or writes: `SET balance = 20`.
     /// Returns `None` if there is nothing short to add to its keyword.
-    #[doc(hidden)]
     #[inline(never)]
     pub fn gist(&self, sql: &Sql) -> Option<Phrase> {
         let on = |table: usize| Terms { recipe: self, sql, table: &self.schema.tables[table] };
@@ -59,7 +58,6 @@ impl Recipe {
 
 impl Call {
     /// Describes the awaited `row` with the names of the variables that receive it: `balance = 100`.
-    #[doc(hidden)]
     #[inline(never)]
     pub fn gist(&self, recipe: &Recipe, row: &[Datum]) -> Option<Phrase> {
         let (Step::Send(command, into), Next::Send(batch)) =

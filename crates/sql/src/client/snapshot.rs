@@ -62,7 +62,6 @@ fn keeps_snapshot(level: Level) -> bool {
 
 impl Recipe {
     /// Starts a call that races with others, on a server whose default is `level`.
-    #[doc(hidden)]
     pub fn racing_call(&self, call: usize, level: Level) -> Call {
         let mut call = self.call(call);
         let tries = |(_, step): &(u32, Step)| matches!(step, Step::Send(command, _) if tries_a_lock(&command.action));
@@ -77,7 +76,6 @@ impl Recipe {
 
 impl Call {
     /// Tells whether the call stands between a snapshot and its statement.
-    #[doc(hidden)]
     pub fn has_only_snapshot(&self) -> bool {
         self.phase == Phase::Snapshotted
     }
@@ -99,7 +97,6 @@ impl Sql {
     }
 
     /// Tells whether a statement of a call is that query.
-    #[doc(hidden)]
     pub fn is_snapshot(&self) -> bool {
         self.command.step.is_none() && matches!(self.command.action, Action::Select(_))
     }

@@ -159,13 +159,11 @@ impl Server {
     }
 
     /// Chooses whether MySQL counts a row that an update matches and leaves as it is. PostgreSQL always does.
-    #[doc(hidden)]
     pub fn counting_matched(self, counts_matched: bool) -> Server {
         Server { counts_matched: Unhashed(counts_matched), ..self }
     }
 
     /// Lists the steps of each session's call whose changes a commit would keep.
-    #[doc(hidden)]
     pub fn uncommitted_steps(&self) -> impl Iterator<Item = (Session, usize)> {
         self.open.iter().flat_map(|open| open.work.steps.0.iter().map(|&step| (open.session, step)))
     }
@@ -264,7 +262,6 @@ impl Server {
     }
 
     /// Tells whether two servers have the same committed rows.
-    #[doc(hidden)]
     pub fn has_rows_of(&self, other: &Server) -> bool {
         self.rows == other.rows
     }

@@ -14,7 +14,6 @@ pub(super) struct Timeouts {
 
 impl Server {
     /// Returns the milliseconds for which a session lets its statement wait, if it has set a limit.
-    #[doc(hidden)]
     pub fn lock_timeout(&self, session: Session) -> Option<u32> {
         let open = &self.open[self.place(session)?];
         let is_get_lock = self.engine() == Engine::MySql

@@ -108,7 +108,6 @@ impl Server {
     }
 
     /// Lists the tables as a session's snapshot has them, if it keeps one for its whole transaction.
-    #[doc(hidden)]
     pub fn snapshot_tables(&self, session: Session) -> Option<Vec<TableView>> {
         let own = &self.open[self.place(session)?];
         let rows = own.snapshot.as_ref()?;
@@ -117,7 +116,6 @@ impl Server {
     }
 
     /// Runs a query on the committed rows, with the open writes of `writer` over them. `None` if it fails.
-    #[doc(hidden)]
     pub fn look_up(&self, lookup: &Lookup, writer: Option<Session>) -> Option<Datum> {
         let mut copy = Server::new(&self.schema, self.rows.clone());
         let own = self.open.iter().filter(|open| Some(open.session) == writer);

@@ -28,13 +28,11 @@ impl Writers {
 
 impl Server {
     /// Chooses whether the server notes which of its first eight sessions commit a write.
-    #[doc(hidden)]
     pub fn noting_writers(self, notes: bool) -> Server {
         Server { writers: Writers(notes.then_some(0)), ..self }
     }
 
     /// Returns a bit for each session that has committed a write, even of the values that the row had.
-    #[doc(hidden)]
     pub fn writers(&self) -> u8 {
         self.writers.0.unwrap_or(0)
     }

@@ -40,36 +40,27 @@ pub struct Never {
     pub name: String,
     /// The line on which the query begins.
     pub line: u32,
-    #[doc(hidden)]
     pub query: Shared<Command>,
 }
 
 /// A file, read for one engine.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recipe {
-    #[doc(hidden)]
     pub schema: Shared<Schema>,
     pub(crate) setup: Vec<Shared<Command>>,
-    #[doc(hidden)]
     pub programs: Vec<Program>,
     pub(crate) nevers: Vec<Never>,
     /// The lines and names of the transactions that no `-- run:` line calls.
-    #[doc(hidden)]
     pub unused: Vec<(u32, String)>,
     /// The lines of the reads whose result nothing uses.
-    #[doc(hidden)]
     pub unused_reads: Vec<u32>,
     /// The lines of a log that set a column to a fixed number.
-    #[doc(hidden)]
     pub logged_values: Vec<u32>,
     /// Sentences about the parts of the setup that were left out.
-    #[doc(hidden)]
     pub passed_over: Vec<Refusal>,
     /// The sentences that say what is assumed about the clock and the collation, where these count.
-    #[doc(hidden)]
     pub assumption: Option<Refusal>,
     /// The sentence that says why an answer leaves this engine out, if the file has the other's syntax.
-    #[doc(hidden)]
     pub foreign: Option<Refusal>,
 }
 
@@ -104,7 +95,6 @@ impl Recipe {
     }
 
     /// Tells whether a call keeps any result in a variable, or looks at a row count.
-    #[doc(hidden)]
     pub fn keeps_values(&self, call: usize) -> bool {
         self.programs[call].reads_row_count || self.programs[call].variables.len() > ROW_COUNT + 1
     }
@@ -118,7 +108,6 @@ impl Recipe {
     }
 
     /// Finds the first line below `line` in which a call releases a lock in Redis.
-    #[doc(hidden)]
     pub fn unlock_after(&self, call: usize, line: u32) -> Option<u32> {
         let mut steps = self.programs.get(call)?.steps.iter();
         Some(steps.find(|(own, step)| *own >= line && matches!(step, Step::Unlock(_)))?.0)
@@ -138,7 +127,6 @@ impl Recipe {
     }
 
     /// Tells whether a transaction reads a count that depends on MySQL's `CLIENT_FOUND_ROWS`.
-    #[doc(hidden)]
     pub fn depends_on_found_rows(&self) -> bool {
         self.engine() == Engine::MySql
             && self.has_step(|step| {
@@ -153,7 +141,6 @@ impl Recipe {
     }
 
     /// Lists the writes of a call, each with its step.
-    #[doc(hidden)]
     pub fn writes(&self, call: usize) -> impl Iterator<Item = (usize, Sql)> {
         self.programs[call].steps.iter().enumerate().filter_map(|(nth, (_, step))| {
             let Step::Send(command, _) = step else { return None };

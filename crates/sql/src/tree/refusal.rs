@@ -17,14 +17,11 @@ pub struct Refusal {
     en: String,
     zh: String,
     /// The file's other refusals, in the order of their lines.
-    #[doc(hidden)]
     pub further: Vec<Refusal>,
     /// Whether the file is a dump of the other engine, so that an answer can leave this one out.
-    #[doc(hidden)]
     pub is_for_other_engine: bool,
     pub(crate) cause: Cause,
     /// The sentence that names the engine which is left out for this, with the reason.
-    #[doc(hidden)]
     pub left_out: Option<Box<Refusal>>,
 }
 
@@ -86,7 +83,6 @@ impl Refusal {
     }
 
     /// Lists this refusal and the further ones.
-    #[doc(hidden)]
     pub fn each(mut self) -> Vec<Refusal> {
         let mut all = std::mem::take(&mut self.further);
         all.insert(0, self);

@@ -334,7 +334,6 @@ impl fmt::Debug for Command {
 /// One statement, ready to run. It prints on one line, with its values in place.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sql {
-    #[doc(hidden)]
     pub command: Shared<Command>,
     /// The values by variable; NULL for those that the statement does not use.
     pub(crate) values: Arc<[Datum]>,
@@ -342,7 +341,6 @@ pub struct Sql {
 
 impl Sql {
     /// Fills the variables that `command` uses. One that was never set is NULL.
-    #[doc(hidden)]
     pub fn new(command: &Shared<Command>, variables: &[Option<Datum>]) -> Sql {
         let mut values = vec![Datum::Null; variables.len()];
         for slot in command.text.iter().filter_map(|(_, slot)| *slot) {
@@ -383,7 +381,6 @@ impl Sql {
         }
     }
 
-    #[doc(hidden)]
     pub fn sets_lock_timeout(&self) -> bool {
         matches!(self.command.action, Action::SetLockTimeout { .. })
     }

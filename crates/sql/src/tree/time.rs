@@ -201,7 +201,6 @@ impl Datum {
     }
 
     /// Tells whether the value comes from `NOW()`, so that two equal ones may differ on a real server.
-    #[doc(hidden)]
     pub fn is_reading(&self) -> bool {
         Time::of(self).is_some_and(|time| time.base >= Base::Setup)
     }

@@ -46,7 +46,7 @@ impl CodePage {
     }
 
     fn act(&mut self, act: Act) {
-        self.send(Message::of_act(act));
+        self.send(Message::Act(act));
     }
 
     fn go_to(&mut self, editor: Editor) {
@@ -162,7 +162,7 @@ fn why_explains_the_run_that_was_found_in_the_player() {
     let mut page = CodePage::at(Editor::Python);
     page.act(Act::Code(NO_KEY.into()));
     page.press(CodeMessage::Ask);
-    page.act(Act::Lab(LabAct::Ask(Command::Why("an_order_is_charged_once".into()), Some(1))));
+    page.act(Act::Why { law: "an_order_is_charged_once".into(), found: Some(1) });
     assert!(!page.state.screen.is_home && page.state.asked_why().is_some());
     page.go_to(Editor::Python);
     assert!(page.shows("It breaks"));

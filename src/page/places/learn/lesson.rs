@@ -239,15 +239,6 @@ impl State {
         self.fit = !self.needs_messages_drawn();
     }
 
-    /// Opens a recipe at its cover, or at the first part of its cure.
-    pub(crate) fn open_recipe(&mut self, id: &str, cured: bool) {
-        let Some(recipe) = faultline_lessons::find(id) else { return };
-        match recipe.script.task.parts.iter().position(|part| part.cured) {
-            Some(at) if cured => self.open_part(id, at + 1),
-            _ => self.open_lesson(id),
-        }
-    }
-
     /// Stores the answers of a lesson in Learn before it closes, for Back and Continue.
     fn keep_answers(&mut self, at: usize) {
         if self.screen.place != Place::Learn {

@@ -26,7 +26,7 @@ fn every_recipe_leads_from_its_cover_to_the_damage_and_then_to_the_cure() {
     for recipe in sweep(AS_PUBLISHED.iter()) {
         assert!(LESSONS.iter().all(|lesson| lesson.id != recipe.id));
         let mut page = fresh();
-        page.act(Act::Recipe(recipe.id, false));
+        page.act(Act::OpenLesson(recipe.id));
         assert_eq!(place(&page).0, format!("learn/{}", recipe.id));
         let damage = place(&page).1;
         (0..recipe.part_named("damage").unwrap()).for_each(|_| page.act(NEXT));
@@ -39,7 +39,7 @@ fn every_recipe_leads_from_its_cover_to_the_damage_and_then_to_the_cure() {
         assert!(page.run().lesson_state().unwrap().calls_timeline());
         page.act(NEXT);
         let mut direct = fresh();
-        direct.act(Act::Recipe(recipe.id, true));
+        direct.act(Act::Follow(format!("learn/{}/cure", recipe.id)));
         assert_eq!(place(&direct), place(&page));
         assert_eq!(place(&page).0, format!("learn/{}/cure", recipe.id));
     }

@@ -3,15 +3,17 @@
 use std::ops::{Range, RangeInclusive};
 use std::sync::Arc;
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use faultline_engine::link::{self, End, LinkError};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
 use faultline_lessons::{Lesson, own, text};
 
+use super::Teach;
 use super::homework::{HomeworkMessage, has_code};
 use super::results::{ROWS_PER_SLIDE, hardest_first};
 use super::turning::{Item, SlidePosition};
-use super::{Teach, titles};
 use crate::page::places::learn::progress_file::is_progress;
 use crate::page::player::say;
 use crate::page::shell::place::Place;
@@ -46,6 +48,9 @@ pub enum CourseAct {
 
 /// The minutes that a course may give each lesson.
 pub(super) const LESSON_MINUTES: RangeInclusive<usize> = 5..=90;
+pub(super) const LONGEST_TITLE: usize = 80;
+/// The prefix of the title in a course's link.
+const TITLED: &str = "title-";
 
 /// Sets the plan's minutes per lesson, clamped to `LESSON_MINUTES` unless they are `AS_NEEDED`.
 pub(crate) fn paced(plan: Plan, minutes: usize) -> Plan {
@@ -55,9 +60,9 @@ pub(crate) fn paced(plan: Plan, minutes: usize) -> Plan {
 
 /// Lists the built-in courses with their names.
 pub(super) fn built_in() -> impl Iterator<Item = (Text, Plan)> {
-    BUILT_IN
-        .iter()
-        .map(|&(name, lessons, minutes)| (name, Plan { lessons: lessons.to_vec(), minutes }))
+    BUILT_IN.iter().map(|&(name, lessons, minutes)| {
+        (name, Plan { lessons: lessons.to_vec(), minutes, ..Plan::default() })
+    })
 }
 
 pub(super) struct AgendaRow {
@@ -90,13 +95,12 @@ pub(super) fn agenda(plan: &Plan, lang: Lang) -> Vec<AgendaRow> {
 }
 
 /// Builds a course's link, including its title and the trainer's own lessons, each compressed by `deflate`.
-pub(crate) fn course_link(
-    plan: &Plan,
-    title: &str,
-    mut deflate: impl FnMut(&str) -> Vec<u8>,
-) -> String {
+pub(crate) fn course_link(plan: &Plan, mut deflate: impl FnMut(&str) -> Vec<u8>) -> String {
     let mut link = plan.link();
-    link.extend((!title.is_empty()).then(|| format!("{WITH}{}", titles::pack(title))));
+    let title = plan.title.trim();
+    link.extend(
+        (!title.is_empty()).then(|| format!("{WITH}{TITLED}{}", URL_SAFE_NO_PAD.encode(title))),
+    );
     for lesson in plan.own_lessons() {
         let packed =
             link::pack_deflated(&deflate(&lesson.source), &End::of(&lesson.script.timeline()));
@@ -156,9 +160,6 @@ impl State {
 
     pub(super) fn present(&mut self, plan: Plan) {
         self.guise = DisplayMode::Presented;
-        // The planned course may change while this one is presented.
-        let title = self.teach.title_of(&plan).to_owned();
-        self.teach.titles.note(&plan, &title);
         self.begin_course(plan);
         self.dialog = (self.class.is_some() && self.has_class_voted()).then_some(Dialog::Class);
         self.begin_class();
@@ -184,7 +185,7 @@ impl State {
     pub(super) fn opening_title(&self, lang: Lang) -> String {
         match self.run().lesson_state() {
             Some(lesson_state) if !self.is_at_title() => lesson_state.lesson().title(lang).into(),
-            _ => match self.teach.title_of(self.course()) {
+            _ => match self.course().title.trim() {
                 "" => TITLE.say(lang).into(),
                 own => own.into(),
             },
@@ -198,7 +199,7 @@ impl State {
             Err(why) => {
                 self.swap_text(Dialog::Script, text);
                 self.open_dialog(Dialog::Script);
-                self.notice = Some(Notice::NoLesson(why));
+                self.notice = Some(Notice::Plain(why));
                 return;
             }
         };
@@ -224,7 +225,7 @@ impl State {
                     self.teach.planned.lessons.push(slide.id);
                 }
             }
-            Err(why) => self.notice = Some(Notice::NoLesson(why)),
+            Err(why) => self.notice = Some(Notice::Plain(why)),
         }
     }
 
@@ -264,12 +265,13 @@ impl State {
         let (mut trouble, mut title) = (None, String::new());
         let texts = if Plan::is_link(ids) { texts } else { "" };
         for packed in texts.split_terminator(WITH) {
-            if let Some(own) = titles::unpack(packed) {
-                title = own;
+            if let Some(own) = packed.strip_prefix(TITLED) {
+                let own = String::from_utf8(URL_SAFE_NO_PAD.decode(own).unwrap_or_default());
+                title = own.unwrap_or_default().chars().take(LONGEST_TITLE).collect();
                 continue;
             }
             let lesson = match link::unpack(packed) {
-                Ok(shared) | Err(LinkError::OtherVersion(shared)) => check(self.lang, &shared.text),
+                Ok(shared) => check(self.lang, &shared.text),
                 Err(why) => Err(narrate::link_error(self.lang, &why)),
             };
             match lesson {
@@ -277,9 +279,8 @@ impl State {
                 Err(why) => trouble = Some(Notice::Linked(why)),
             }
         }
-        let plan = Plan::linked(ids);
+        let plan = Plan::linked(ids).map(|plan| Plan { title, ..plan });
         if let Some(plan) = &plan {
-            self.teach.titles.note(plan, &title);
             let presents = self.guise == DisplayMode::Presented;
             self.begin_course(if presents { self.teach.timed(plan.clone()) } else { plan.clone() });
         }

@@ -11,7 +11,6 @@ pub(crate) mod results;
 pub mod speaker;
 #[cfg(test)]
 mod tests;
-pub(crate) mod titles;
 pub(crate) mod turning;
 pub(crate) mod view;
 mod voting;
@@ -54,7 +53,6 @@ pub(crate) struct Teach {
     /// saved in the session.
     responses: Vec<(&'static str, Responses)>,
     pub(crate) exercises: exercise::Exercises,
-    pub(crate) titles: titles::Titles,
     pub(crate) countdown: Option<countdown::Countdown>,
     pub(crate) marking: homework::marking::Marking,
     /// Whether the window has presented since it last showed a home. If so, it may be on a
@@ -65,16 +63,12 @@ pub(crate) struct Teach {
 }
 
 impl Teach {
-    /// Returns the trainer's own or a built-in course with the same lessons as `linked`, for its
-    /// timing. Falls back to `linked`.
+    /// Gives `linked` the timing of the trainer's own or a built-in course with the same lessons.
     pub(crate) fn timed(&self, linked: Plan) -> Plan {
-        if self.planned.lessons == linked.lessons {
-            return self.planned.clone();
-        }
-        course::built_in()
-            .map(|(_, ready)| ready)
-            .find(|ready| ready.lessons == linked.lessons)
-            .unwrap_or(linked)
+        let mut known =
+            [self.planned.clone()].into_iter().chain(course::built_in().map(|(_, ready)| ready));
+        let same = known.find(|plan| plan.lessons == linked.lessons);
+        Plan { minutes: same.map_or(linked.minutes, |plan| plan.minutes), ..linked }
     }
 
     /// Returns a value that stays the same while there is nothing new to save.
@@ -119,7 +113,10 @@ impl State {
     #[inline(never)]
     pub(crate) fn in_teach(&mut self, message: TeachMessage) {
         match message {
-            TeachMessage::Plan(plan) => self.teach.planned = plan,
+            TeachMessage::Plan(plan) => {
+                self.teach.planned =
+                    Plan { title: std::mem::take(&mut self.teach.planned.title), ..plan };
+            }
             TeachMessage::ListChapter(id) => self.teach.chapter = Some(id.into()),
             TeachMessage::Present(plan) => self.present(plan),
             TeachMessage::Resume => self.resume_presenting(),
@@ -129,7 +126,7 @@ impl State {
             TeachMessage::WatchSolution(group) => _ = self.watch_solution(group),
             TeachMessage::Vary(nth) => _ = self.vary(nth),
             TeachMessage::ShiftCountdown(is_longer) => self.shift_countdown(is_longer),
-            TeachMessage::Title(title) => self.teach.titles.planned = title,
+            TeachMessage::Title(title) => self.teach.planned.title = title,
             TeachMessage::AddSlide(title, text) => self.add_slide(&title, &text),
             TeachMessage::Copy(id) => self.copy_lesson(id),
             TeachMessage::Write => {

@@ -25,7 +25,8 @@ const ON: Act = Act::Clicker { onward: true };
 fn with_own_lesson() -> State {
     let mut page = State::new(Lang::En, true);
     page.act(Act::Course(CourseAct::Keep(MINE.into())));
-    let plan = Plan { lessons: [BUILT_IN[0].1, &page.teach.own].concat(), minutes: 15 };
+    let plan =
+        Plan { lessons: [BUILT_IN[0].1, &page.teach.own].concat(), minutes: 15, ..Plan::default() };
     page.act(Act::Course(CourseAct::Plan(plan)));
     page
 }
@@ -72,7 +73,7 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
 #[test]
 fn a_link_to_a_course_brings_its_own_lessons_along() {
     let trainer = with_own_lesson();
-    let link = course_link(&trainer.plan, "", link::stored);
+    let link = course_link(&trainer.plan, link::stored);
     let mut student = State::new(Lang::En, true);
     student.act(Act::Follow(link.clone()));
     assert_eq!(
@@ -197,7 +198,8 @@ fn planning_and_presenting_leave_each_other_and_learn_alone() {
     let mut page = State::new(Lang::En, true);
     page.act(ON);
     let in_learn = (page.route(), next_lesson(&page));
-    let mine = Plan { lessons: vec!["the-lock-that-expired", "the-herd"], minutes: 40 };
+    let mine =
+        Plan { lessons: vec!["the-lock-that-expired", "the-herd"], minutes: 40, ..Plan::default() };
     page.go_home(Place::Teach);
     page.update(Message::Teach(TeachMessage::Plan(mine.clone())));
     page.update(Message::Teach(TeachMessage::Present(two_hours())));
@@ -343,7 +345,7 @@ fn a_courses_title_and_slides_of_text_go_with_its_link_and_are_presented() {
     let plan = &trainer.teach.planned;
 
     let mut page = State { guise: DisplayMode::Presented, ..State::new(Lang::En, true) };
-    page.act(Act::Follow(course_link(plan, trainer.teach.title_of(plan), link::stored)));
+    page.act(Act::Follow(course_link(plan, link::stored)));
     let mut titles = Vec::new();
     for onward in [true, true, false, false, false] {
         titles.push((prompt(&page)[3].clone(), page.is_at_opening()));

@@ -214,8 +214,7 @@ impl State {
         let lesson_state = self.run().lesson_state()?;
         let asked_at = lesson_state.number() - usize::from(phase == Phase::Answered);
         let course =
-            Some(course_link(self.course(), self.teach.title_of(self.course()), link::stored))
-                .filter(|it| it.len() < LONGEST_LINK);
+            Some(course_link(self.course(), link::stored)).filter(|it| it.len() < LONGEST_LINK);
         let mut shown = Shown {
             phase,
             course: if self.course().lessons.is_empty() {

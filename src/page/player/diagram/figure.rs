@@ -32,8 +32,6 @@ pub(super) struct FigureProps {
     pub(super) scene: Rc<Scene>,
     pub(super) layer: Layer,
     pub(super) lang: Lang,
-    /// The steps that are not faded.
-    pub(super) causes: Option<Vec<usize>>,
     /// The numbers of the messages that are faded, because a held fault would prevent them.
     #[prop_or_default]
     pub(super) lapsed: Vec<u32>,
@@ -41,7 +39,7 @@ pub(super) struct FigureProps {
     pub(super) is_own: bool,
 }
 
-/// Ignores `lang` and `causes`, because a change of either also creates a new scene.
+/// Ignores `lang`, because a change of it also creates a new scene.
 impl PartialEq for FigureProps {
     fn eq(&self, other: &FigureProps) -> bool {
         Rc::ptr_eq(&self.scene, &other.scene)
@@ -73,10 +71,6 @@ fn numbered(drawn: &mut dyn Iterator<Item = Html>) -> Html {
 }
 
 impl FigureProps {
-    fn faded(&self, step: usize) -> Option<&'static str> {
-        self.causes.as_ref().filter(|causes| !causes.contains(&step)).map(|_| "diagram-faded")
-    }
-
     fn lines(&self) -> Vec<Html> {
         let (scene, frame) = (&self.scene, &self.scene.frame);
         let lanes = scene.lanes.iter().filter(|lane| frame.has(lane.node));
@@ -249,8 +243,6 @@ impl FigureProps {
             arrow.colour,
             weight,
             arrow.does_harm.then_some("diagram-wrong"),
-            // Keep the arrow unfaded if its sending step is a cause: that step's sentence names the message.
-            self.faded(arrow.step).and(self.faded(arrow.sent)),
             self.lapsed.contains(&arrow.number).then_some("diagram-lapsed")
         );
         let is_hit = arrow.is_tagged || arrow.fate == Fate::Dropped;
@@ -267,7 +259,6 @@ impl FigureProps {
             mark.is_bold().then_some("diagram-telling"),
             is_fault.then_some("diagram-fault"),
             mark.is_wrong.then_some("diagram-wrong"),
-            self.faded(mark.step),
         );
         let is_lost = self
             .scene

@@ -42,31 +42,6 @@ pub use size::use_size;
 use spoken::SpokenSteps;
 
 #[derive(Properties, PartialEq)]
-pub struct DiagramProps {
-    pub timeline: Run,
-    pub lang: Lang,
-    /// The container's initial size, in pixels.
-    pub size: (i32, i32),
-    pub fit: bool,
-    #[prop_or_default]
-    pub selected: Option<Selection>,
-    /// The steps to highlight. All other steps are faded.
-    #[prop_or_default]
-    pub causes: Option<Vec<usize>>,
-    pub act: Callback<Act>,
-}
-
-/// Draws a timeline outside the player, up to the playhead and with the selection's menu.
-#[component]
-pub fn Diagram(props: &DiagramProps) -> Html {
-    let DiagramProps { timeline, lang, size, fit, selected, causes, act } = props;
-    html! {
-        <TimelineView run={timeline.clone()} lang={*lang} size={*size} fit={*fit} selected={selected.clone()}
-            causes={causes.clone()} act={act.clone()} />
-    }
-}
-
-#[derive(Properties, PartialEq)]
 pub(crate) struct TimelineProps {
     pub(crate) run: Run,
     pub(crate) lang: Lang,
@@ -77,8 +52,6 @@ pub(crate) struct TimelineProps {
     pub(crate) act: Callback<Act>,
     #[prop_or_default]
     pub(crate) selected: Option<Selection>,
-    #[prop_or_default]
-    pub(crate) causes: Option<Vec<usize>>,
     /// Whether this is the player's timeline, which has buttons and also shows recorded steps beyond the playhead.
     #[prop_or_default]
     pub(crate) is_live: bool,
@@ -108,7 +81,7 @@ pub(crate) struct ExplainedSteps {
 /// Draws a scene without a playhead as two layers, lines and texts, so that the caller can draw between them.
 /// Fades the messages with the numbers in `lapsed`.
 pub(crate) fn under_and_over(scene: &Rc<Scene>, lang: Lang, lapsed: &[u32]) -> [Html; 2] {
-    let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} {lang} causes={None} lapsed={lapsed.to_vec()} is_own=false /> };
+    let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} {lang} lapsed={lapsed.to_vec()} is_own=false /> };
     [
         layer(Layer::Lines),
         Html::from_iter([layer(Layer::Texts), layer(Layer::Margins), playhead::names(scene)]),
@@ -131,8 +104,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
     let is_past = run.position() < scene.position;
     let drawing = |scene: &Rc<Scene>, side: usize, over: Html| {
         let (frame, words, is_own) = (&scene.frame, diagram(props.lang), side == 1);
-        let causes = if is_own { props.causes.clone() } else { None };
-        let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} lang={props.lang} causes={causes.clone()} {is_own} /> };
+        let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} lang={props.lang} {is_own} /> };
         let veil = |class| playhead::veil(frame, class, if is_past { x } else { frame.width });
         let summary = format!("{id}-{side}");
         let is_listed = props.is_live && !props.is_playing && !frame.is_strip;

@@ -63,15 +63,14 @@ fn the_messages_that_a_text_names_are_labelled_under_the_stage() {
 #[test]
 fn a_strip_takes_no_focus_but_opens_the_menu() {
     for size in [(390, 52), (960, 70), (1440, 90)] {
-        let html = written::<Diagram>(DiagramProps {
-            timeline: part("the-lock-that-expired", 0),
+        let html = written::<TimelineView>(yew::props!(TimelineProps {
+            run: part("the-lock-that-expired", 0),
             lang: Lang::En,
             size,
             fit: false,
             selected: Some(Selection::Node(NodeId(1))),
-            causes: None,
             act: Callback::noop(),
-        });
+        }));
         let (strip, menu) = html.split_once("</svg>").unwrap();
         for class in ["rail", "fault", "wrong", "thumb", "slider"] {
             assert!(strip.contains(&format!("diagram-{class}")), "{class}");

@@ -120,7 +120,7 @@ impl State {
             _ => return,
         };
         self.hand = held.map(Rc::new);
-        self.notice = self.hand.is_none().then(|| Notice::plain(NO_PLACE.say(self.lang).into()));
+        self.notice = self.hand.is_none().then(|| Notice::Plain(NO_PLACE.say(self.lang).into()));
         self.playing &= self.hand.is_none();
         self.stepped = false;
         self.selected = None;

@@ -11,11 +11,11 @@ pub(crate) mod view;
 use faultline_engine::words::{Lang, Text, Ui};
 use serde::{Deserialize, Serialize};
 
-use crate::page::state::{State, Tab};
+use crate::page::state::State;
 
 pub(crate) const INSPECT: Text = Text::new("Inspect", "查看详情");
 
-/// A tab of Inspect. [`Tab`] is released, so `History` and `Script` cannot be added to it.
+/// A tab of Inspect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum InspectTab {
@@ -40,15 +40,6 @@ impl InspectTab {
             Self::Script => ui.script,
         }
     }
-
-    fn of_released(tab: Tab) -> Option<InspectTab> {
-        match tab {
-            Tab::Steps => Some(Self::Steps),
-            Tab::Laws => Some(Self::Laws),
-            Tab::Node => Some(Self::Node),
-            Tab::Branches => None,
-        }
-    }
 }
 
 impl State {
@@ -59,7 +50,7 @@ impl State {
         if run.lesson_state().is_some() && !self.shows_tools || run.review_task().is_some() {
             return None;
         }
-        self.inspect_tab.or(self.tabs.iter().rev().copied().find_map(InspectTab::of_released))
+        self.inspect_tab
     }
 
     /// Opens Inspect at a tab, or closes it.
@@ -67,18 +58,5 @@ impl State {
         self.shows_tools =
             tab.is_some() && (self.shows_tools || self.run().lesson_state().is_some());
         self.inspect_tab = tab;
-        self.tabs.clear();
-    }
-
-    /// Opens or closes a `Tab` of the released API. Inspect shows the tab that was opened last.
-    pub(crate) fn toggle_tab(&mut self, tab: Tab) {
-        let is_lesson = self.run().lesson_state().is_some();
-        let was_open = self.tabs.contains(&tab) && (self.shows_tools || !is_lesson);
-        self.shows_tools |= is_lesson;
-        self.inspect_tab = None;
-        self.tabs.retain(|open| *open != tab);
-        if !was_open {
-            self.tabs.push(tab);
-        }
     }
 }

@@ -11,7 +11,7 @@ use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 use super::{inline, poster};
-use crate::page::player::diagram::{Diagram, DiagramProps};
+use crate::page::player::diagram::{TimelineProps, TimelineView};
 use crate::page::player::run::Run;
 use crate::page::questions::weak_spots;
 use crate::page::widgets::written;
@@ -21,15 +21,13 @@ const WIDTH: i32 = 1280;
 const STYLE: &str = include_str!("../../../../static/diagram.css");
 
 pub fn of(timeline: Timeline, lang: Lang) -> String {
-    file(&written::<Diagram>(DiagramProps {
-        timeline: Run::new(timeline),
+    file(&written::<TimelineView>(yew::props!(TimelineProps {
+        run: Run::new(timeline),
         lang,
         size: (WIDTH, 0),
         fit: true,
-        selected: None,
-        causes: None,
         act: Callback::noop(),
-    }))
+    })))
 }
 
 pub(crate) fn of_weak_spots(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> String {

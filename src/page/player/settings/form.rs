@@ -19,11 +19,6 @@ const HOW: Text = Text::new(
     "拖动滑块，运行随之改变。颜色表示同样的故障下，各个取值会得到什么结果。",
 );
 
-/// Draws the settings outside [`App`](crate::page::shell::view::app::App), without sliders.
-pub fn settings_panel(props: &BoardProps) -> Html {
-    Shell::of_acts(props.lang, &props.act).around(settings(props, &[]))
-}
-
 pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
     let ui = Ui::of(props.lang);
     let run = props.run.look();

@@ -28,7 +28,7 @@ fn slide(page: &mut State, id: &str, seconds: &[u64]) {
 }
 
 fn first_report(page: &State) -> Act {
-    let mut runner = Runner::for_page();
+    let mut runner = Runner::default();
     runner.ask(page.sliders.request.as_ref().unwrap());
     Act::Lab(LabAct::Answered(runner.work(|| 0.0).unwrap()))
 }
@@ -82,7 +82,7 @@ fn a_crash_for_good_keeps_its_one_slider_when_it_gets_a_length() {
 #[test]
 fn closing_the_settings_stops_the_worker() {
     let mut page = settings_of("run lock/redis\nat 0s submit order 42\n");
-    let mut runner = Runner::for_page();
+    let mut runner = Runner::default();
     for is_busy in [true, false] {
         runner.ask(page.sliders.request.as_ref().unwrap());
         assert_eq!(runner.is_busy(), is_busy);

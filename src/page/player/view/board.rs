@@ -134,7 +134,7 @@ pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
                         { (ui.broken_at)(step) }
                     </button>
                     if has_why {
-                        <button type="button" class="small" aria-keyshortcuts="w" onclick={on_click(&props.act, ask(Command::Why(law.name.into())))}>{ ui.why }</button>
+                        <button type="button" class="small" aria-keyshortcuts="w" onclick={on_click(&props.act, Act::Why { law: law.name.into(), found: None })}>{ ui.why }</button>
                     }
                 }
             </p>

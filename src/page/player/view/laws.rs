@@ -47,7 +47,7 @@ fn row(lang: Lang, law: Law, verdict: Verdict, broken: Option<u32>, act: &Callba
                     <button type="button" class="link" onclick={on_click(act, Act::Seek(step as usize))}>
                         { (ui.broken_at)(step) }
                     </button>
-                    <button type="button" class="why" onclick={on_click(act, ask(Command::Why(law.name.into())))}
+                    <button type="button" class="why" onclick={on_click(act, Act::Why { law: law.name.into(), found: None })}
                         aria-label={labelled(lang, ui.why, law.title.say(lang))}>{ ui.why }</button>
                 </span>
             } else {

@@ -66,7 +66,7 @@ pub fn timeline_place(
                 <TimelineView run={state.run().clone()} {size} fit={state.fit} lang={state.lang} is_live=true
                     is_brief={state.shows_brief_timeline()} has_fault_ends={state.has_tray() && state.is_free()}
                     is_playing={state.playing} comparison={state.comparison.clone()} explained={state.why.as_ref().map(|why| why.drawn())}
-                    selected={state.selected.clone()} causes={state.lab.causes(state.run())} act={act.clone()} />
+                    selected={state.selected.clone()} act={act.clone()} />
             }
             if state.has_tray() { <HandView held={state.hand.clone()} /> }
         </div>

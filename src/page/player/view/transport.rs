@@ -55,7 +55,7 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
                     { button(ui.to_end, icon(Icon::End), "far", ended, Act::ToEnd) }
                 </div>
                 if state.is_free() && state.why.is_none() && !run.broken().is_empty() {
-                    <button type="button" class="tab-only" onclick={on_click(act, ask(Command::Why(String::new())))}>{ ASK_WHY.say(lang) }</button>
+                    <button type="button" class="tab-only" onclick={on_click(act, Act::Why { law: String::new(), found: None })}>{ ASK_WHY.say(lang) }</button>
                 }
                 { scrubber(&run, state.run().seen(), lang, act) }
                 if state.is_endless() { <Live is_live={state.playing && here == last} /> }

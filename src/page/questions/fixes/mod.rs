@@ -283,8 +283,8 @@ impl State {
         back.applied.clone().filter(|_| is_in_run && back.listed.standing().works())
     }
 
-    /// Returns the message that opens Why? again, if Undo would lead back to it.
-    pub(crate) fn why_behind_undo(&self) -> Option<WhyMessage> {
-        self.way_back_to_why().map(|back| WhyMessage::Toggle { law: back.law.into(), found: None })
+    /// Returns the law whose Why? Undo would lead back to.
+    pub(crate) fn why_behind_undo(&self) -> Option<&'static str> {
+        self.way_back_to_why().map(|back| back.law)
     }
 }

@@ -19,7 +19,7 @@ impl FixList {
 }
 
 fn press_why(page: &mut State) {
-    page.update(Message::Why(WhyMessage::Toggle { law: String::new(), found: None }));
+    page.update(Message::Act(Act::Why { law: String::new(), found: None }));
 }
 
 /// Plays a protocol's first suggestion, and asks Why?.

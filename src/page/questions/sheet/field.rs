@@ -4,7 +4,6 @@ use faultline_lab::sheet::{Field, Kind};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::page::compat::HAS_RETIRED_SHEETS;
 use crate::page::state::{Act, LabAct};
 use crate::page::widgets::context::use_act;
 
@@ -29,14 +28,6 @@ pub(super) fn SheetField(props: &SheetFieldProps) -> Html {
     let options = match kind {
         Kind::Number(most) => (0..=most).map(|it| (it.to_string(), it.to_string())).collect(),
         Kind::Choice(options) => options,
-        Kind::Slider { .. } if !HAS_RETIRED_SHEETS => return Html::default(),
-        Kind::Slider { least, most, step } => {
-            let oninput = fill.reform(|event: InputEvent| {
-                event.target_unchecked_into::<HtmlInputElement>().value()
-            });
-            let [min, max, step] = [least, most, step].map(|it| it.to_string());
-            return html! { <input type="range" {name} aria-label={label} {min} {max} {step} {value} {oninput} /> };
-        }
         Kind::Check => {
             let onchange = fill.reform(|event: Event| {
                 let checked = event.target_unchecked_into::<HtmlInputElement>().checked();

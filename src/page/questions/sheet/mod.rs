@@ -1,12 +1,11 @@
 //! Draws the blocks of the laboratory's sheets.
 
-mod compat;
+mod bars;
 mod field;
 
 use faultline_lab::sheet::{Block, Button, File, Item, Line, MARKDOWN, Place, Tone};
 use yew::prelude::*;
 
-use crate::page::compat::HAS_RETIRED_SHEETS;
 use crate::page::shell::view::share::Copied;
 use crate::page::state::{Act, LabAct};
 use crate::page::widgets::context::use_act;
@@ -32,15 +31,10 @@ pub(crate) fn SheetBlock(BlockProps { block }: &BlockProps) -> Html {
                 { for items.iter().map(|one| html! { <li class={one.tone.name()}>{ item(one, act) }</li> }) }
             </ol>
         },
-        Block::Rows(..) | Block::Bars(..) | Block::Picture(_) if !HAS_RETIRED_SHEETS => {
-            Html::default()
-        }
-        Block::Rows(names, rows) => compat::side_by_side(names, rows, act),
         Block::Table(heads, lines) => table(heads, lines, act),
         Block::Bars(moments, lanes) => html! {
-            <div class="lab-bars" aria-hidden="true">{ for lanes.iter().map(|one| compat::lane(*moments, one, act)) }</div>
+            <div class="lab-bars" aria-hidden="true">{ for lanes.iter().map(|one| bars::lane(*moments, one, act)) }</div>
         },
-        Block::Picture(widths) => widths.iter().map(|one| compat::canvas(one, act)).collect(),
         Block::Field(field) => html! { <SheetField field={field.clone()} /> },
         Block::Buttons(buttons) => html! {
             <div class="buttons-row">{ for buttons.iter().map(|one| button(one, act)) }</div>
@@ -64,7 +58,7 @@ pub(crate) fn SheetBlock(BlockProps { block }: &BlockProps) -> Html {
 
 /// Writes a block's HTML without a browser.
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn written(block: &Block) -> String {
+pub fn written(block: &Block) -> String {
     crate::page::widgets::written::<SheetBlock>(BlockProps { block: block.clone() })
 }
 
@@ -121,7 +115,11 @@ fn table(heads: &[String], lines: &[Line], act: &Callback<Act>) -> Html {
 }
 
 fn button(button: &Button, act: &Callback<Act>) -> Html {
-    let onclick = on_click(act, Act::Lab(LabAct::Ask(button.command.clone(), Some(button.run))));
+    let does = match button.explains.clone() {
+        Some(law) => Act::Why { law, found: Some(button.run) },
+        None => Act::Lab(LabAct::Ask(button.command.clone(), Some(button.run))),
+    };
+    let onclick = on_click(act, does);
     html! { <button type="button" class={button.primary.then_some("primary")} {onclick}>{ &button.label }</button> }
 }
 
@@ -140,7 +138,7 @@ fn download(file: &File) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use faultline_lab::sheet::{Bar, Field, Kind, Lane, Row, Sheet};
+    use faultline_lab::sheet::{Bar, Field, Kind, Lane, Sheet};
 
     use super::*;
 
@@ -158,10 +156,6 @@ mod tests {
             .with(Block::Heading(bad.into()))
             .with(Block::Text(item.clone()))
             .with(Block::List(vec![item.clone()]))
-            .with(Block::Rows(
-                [bad.into(), bad.into()],
-                vec![Row { cells: [item.clone(), item.clone()], differs: true }],
-            ))
             .with(Block::Table(
                 vec![bad.into()],
                 vec![Line { head: item.clone(), cells: vec![item.clone()] }],
@@ -188,8 +182,7 @@ mod tests {
         let parts: Vec<_> = everything.blocks.iter().map(written).collect();
         assert!(parts.iter().all(|part| !part.is_empty()));
         let all = parts.concat();
-        for wanted in ["data-place=\"0.12\"", "class=\"primary\">Go<", "selected", "≠", "unended"]
-        {
+        for wanted in ["data-place=\"0.12\"", "class=\"primary\">Go<", "selected", "unended"] {
             assert!(all.contains(wanted), "{wanted}: {all}");
         }
     }

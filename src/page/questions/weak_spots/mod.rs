@@ -317,7 +317,7 @@ impl State {
         self.take_back_change();
         if let Some(why) = why {
             self.leave_why();
-            self.update_why(why);
+            self.toggle_why(why, None);
         }
         if let Some(WayBack { map, .. }) = back {
             self.runs[self.at].guide.task.clone_from(&map.run.guide.task);

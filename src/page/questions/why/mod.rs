@@ -31,12 +31,6 @@ pub(crate) const WHY: &str = "/why/";
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum WhyMessage {
-    /// Open the explanation of a law, or close it if it is open. An empty `law` explains the
-    /// verdict. `found` is the index of a run in the open sheet.
-    Toggle {
-        law: String,
-        found: Option<u32>,
-    },
     /// Draw all steps, or only the causes again.
     ToggleAll,
     /// A worker has explained a long run. `pending` is the stand-in that was shown meanwhile.
@@ -161,24 +155,25 @@ impl State {
         self.why.as_ref().filter(|why| why.is_recap)
     }
 
+    /// Performs [`Act::Why`](crate::page::state::Act::Why).
+    #[inline(never)]
+    pub(crate) fn toggle_why(&mut self, law: &str, found: Option<u32>) {
+        if self.asked_why().is_some_and(|why| law.is_empty() || why.law_name() == law) {
+            return self.close_why();
+        }
+        match found {
+            Some(found) => self.visit_finding(found),
+            None if self.editor_shown().is_some() && self.shows_own_run() => {
+                self.screen.is_home = false
+            }
+            None => {}
+        }
+        self.ask_why(law);
+    }
+
     #[inline(never)]
     pub(crate) fn update_why(&mut self, message: WhyMessage) {
         match message {
-            WhyMessage::Toggle { law, .. }
-                if self.asked_why().is_some_and(|why| law.is_empty() || why.law_name() == law) =>
-            {
-                self.close_why();
-            }
-            WhyMessage::Toggle { law, found } => {
-                match found {
-                    Some(found) => self.visit_finding(found),
-                    None if self.editor_shown().is_some() && self.shows_own_run() => {
-                        self.screen.is_home = false;
-                    }
-                    None => {}
-                }
-                self.ask_why(&law);
-            }
             WhyMessage::ToggleAll => {
                 if let Some(why) = self.why.as_mut().map(Rc::make_mut) {
                     why.shows_all = !why.shows_all || why.explanation.steps.is_empty();

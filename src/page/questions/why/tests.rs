@@ -16,7 +16,7 @@ fn visit(address: &str) -> State {
 }
 
 fn press_why(page: &mut State) {
-    page.update(Message::Why(WhyMessage::Toggle { law: String::new(), found: None }));
+    page.update(Message::Act(Act::Why { law: String::new(), found: None }));
 }
 
 fn explained() -> State {
@@ -104,7 +104,7 @@ fn a_long_run_shows_its_verdict_until_a_worker_has_explained_it() {
     assert!(why.is_pending && pending.sentences.is_empty());
 
     let ask = RunTextAsk::why(Lang::En, long_run::shown(&why.asked.look()), why.law_name());
-    let answer = faultline_lab::Runner::for_page().ask(&ask.write()).unwrap();
+    let answer = faultline_lab::Runner::default().ask(&ask.write()).unwrap();
     let told = Rc::new(RunTextAsk::read_explanation(&answer).unwrap());
     assert_eq!(*told, Explanation::of_run(&why.asked.look(), why.law, Lang::En));
     // An answer to an earlier question is dropped.

@@ -8,9 +8,10 @@ use faultline_lessons::LESSONS;
 use proptest::prelude::*;
 
 use super::*;
+use crate::page::player::inspect::InspectTab;
 use crate::page::shell::saved;
 use crate::page::state::message::Message;
-use crate::page::state::{Act, LabAct, OpenRun, PlayAct, Tab};
+use crate::page::state::{Act, LabAct, OpenRun, PlayAct};
 
 fn at(fragment: &str) -> State {
     let mut page = State::new(Lang::En, true);
@@ -123,12 +124,15 @@ fn back_from_another_lesson_finds_the_answer_that_was_given() {
 #[test]
 fn a_sheet_stays_in_its_place() {
     let mut page = at("playground/lock/redis");
-    page.act(Act::Lab(LabAct::Ask(Command::Table, None)));
+    page.act(Act::Lab(LabAct::Ask(Command::Experiments, None)));
     follow(&mut page, "");
     assert!(!page.lab.is_open());
-    page.act(Act::Lab(LabAct::Ask(Command::WhatIf, None)));
+    page.act(Act::Lab(LabAct::Ask(Command::History, None)));
     press(&mut page, Place::Playground);
-    assert_eq!((page.lab.is_open(), page.lab.again()), (true, LabAct::Ask(Command::Table, None)));
+    assert_eq!(
+        (page.lab.is_open(), page.lab.again()),
+        (true, LabAct::Ask(Command::Experiments, None))
+    );
 }
 
 #[test]
@@ -144,7 +148,7 @@ fn closing_a_run_shows_another_of_the_same_place() {
 #[test]
 fn the_playgrounds_panels_do_not_crowd_a_lesson() {
     let mut page = at("playground/lock/redis");
-    page.act(Act::Tab(Tab::Laws));
+    page.update(Message::Inspect(Some(InspectTab::Laws)));
     assert!(page.inspected().is_some());
     follow(&mut page, "");
     assert!(page.inspected().is_none() && reloaded(&page).inspected().is_none());
@@ -152,7 +156,6 @@ fn the_playgrounds_panels_do_not_crowd_a_lesson() {
 
 #[test]
 fn inspect_survives_a_reload_and_escape_closes_it_after_what_lies_above() {
-    use crate::page::player::inspect::InspectTab;
     use crate::page::questions::weak_spots::SpotsMessage;
     let mut page = at("playground/lock/redis");
     page.update(Message::Inspect(Some(InspectTab::Script)));

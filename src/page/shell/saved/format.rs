@@ -10,6 +10,7 @@ use faultline_lessons::Bookmark;
 use serde::{Deserialize, Serialize};
 
 use super::run::{SavedRun, SavedTimeline};
+use super::titles::Titles;
 use super::version2;
 use crate::page::places::code::saved::SavedEditors;
 use crate::page::places::learn::Map;
@@ -24,13 +25,12 @@ use crate::page::places::teach::countdown::Countdown;
 use crate::page::places::teach::homework::Homework;
 use crate::page::places::teach::homework::marking::Marking;
 use crate::page::places::teach::results::{Cohort, Tally};
-use crate::page::places::teach::titles::Titles;
 use crate::page::places::teach::turning::SlidePosition;
 use crate::page::player::inspect::InspectTab;
 use crate::page::player::pace::Speed;
 use crate::page::shell::place::Screen;
 use crate::page::state::notice::{Part, Unreadable};
-use crate::page::state::{State, Tab, Theme};
+use crate::page::state::{State, Theme};
 
 const VERSION: u32 = 3;
 
@@ -130,11 +130,14 @@ macro_rules! preferences {
         #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
         pub(crate) struct Preferences {
             $(pub $field: Option<$type>,)*
+            /// The open panels. Only sessions of earlier releases have them.
+            #[serde(default, skip_serializing)]
+            pub tabs: Vec<String>,
         }
 
         impl Preferences {
             pub(crate) fn of(state: &State) -> Preferences {
-                Preferences { $($field: Some(state.$field.clone()),)* }
+                Preferences { $($field: Some(state.$field.clone()),)* tabs: Vec::new() }
             }
 
             pub(super) fn apply(&self, state: &mut State) {
@@ -150,7 +153,6 @@ preferences! {
     speed: Speed,
     lang: Lang,
     theme: Theme,
-    tabs: Vec<Tab>,
     inspect_tab: Option<InspectTab>,
     shows_tools: bool,
     shows_code: Option<bool>,

@@ -21,9 +21,6 @@ use crate::page::state::{Act, DisplayMode, State};
 use crate::page::widgets::browser;
 use crate::page::widgets::busy::{Activity, Busy};
 
-#[expect(deprecated)]
-pub use crate::page::compat::use_links;
-
 /// The storage key of the session. Each tab has its own session; a new tab starts from the last session saved.
 const PLACE: &str = "faultline";
 /// The storage key for a session that could not be fully restored.

@@ -5,6 +5,7 @@
 //! old text. Sessions of version 2 are migrated.
 
 mod desks;
+pub mod fields;
 mod format;
 pub mod local_storage;
 mod merge;
@@ -12,6 +13,7 @@ mod released;
 mod run;
 #[cfg(test)]
 mod tests;
+mod titles;
 mod version2;
 
 use std::sync::Arc;
@@ -52,7 +54,7 @@ pub fn save(state: &State) -> String {
                 homework: state.learn.homework.clone(),
                 repairs: state.learn.repairs.to_store(),
                 drafts: state.drafts.progress.clone(),
-                titles: state.teach.titles.clone(),
+                titles: titles::Titles::of(state),
                 marking: state.teach.marking.clone(),
             }),
             planned: Some((state.teach.planned.link(), state.teach.planned.minutes)),
@@ -160,12 +162,11 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
     for record in &session.records {
         match record {
             Record::Progress { done, plan, planned, stops, coursework } => {
-                let Coursework { homework, repairs, drafts, titles, marking } =
+                let Coursework { homework, repairs, drafts, marking, .. } =
                     Coursework::clone(coursework);
                 state.learn.homework = homework;
                 state.learn.repairs = repairs;
                 state.drafts.progress = drafts;
-                state.teach.titles = titles;
                 state.teach.marking = marking;
                 state.learn.stops.clone_from(stops);
                 state.done.clone_from(done);
@@ -178,8 +179,7 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
                 };
             }
             Record::Preferences(preferences) => {
-                preferences.apply(&mut state);
-                state.shows_tools = preferences.shows_tools.unwrap_or(!state.tabs.is_empty());
+                preferences.with_inspect_tab().apply(&mut state);
             }
             Record::Results(results) => state.teach.results.clone_from(results),
             Record::Draft(text) => texts.push((Dialog::Script, text.clone())),
@@ -210,6 +210,11 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
             restore_workspace(workspace, &runs, &mut state);
         }
         restore_tryouts(&session, &runs, &mut state);
+    }
+    for record in &session.records {
+        if let Record::Progress { coursework, .. } = record {
+            coursework.titles.apply(&mut state);
+        }
     }
     state.act(Act::Select(None));
     if !lost.is_empty() {

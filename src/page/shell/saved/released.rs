@@ -5,8 +5,9 @@ use std::sync::Arc;
 use faultline_lessons::{Bookmark, LessonState, Side, released};
 use serde::Deserialize;
 
-use super::format::{Record, SavedRecipe, Session};
+use super::format::{Preferences, Record, SavedRecipe, Session};
 use super::run::SavedLesson;
+use crate::page::player::inspect::InspectTab;
 
 /// A saved lesson of any release: it has a bookmark, or the numbers of [`released::bookmark`].
 #[derive(Deserialize)]
@@ -26,6 +27,23 @@ impl From<AnyLesson> for SavedLesson {
         let bookmark =
             bookmark.unwrap_or_else(|| released::bookmark(&id, part, &predictions, &revised));
         SavedLesson { id, bookmark }
+    }
+}
+
+impl Preferences {
+    /// Opens Inspect at the last of the panels that were open side by side.
+    pub(super) fn with_inspect_tab(&self) -> Preferences {
+        let last = self.tabs.iter().rev().find_map(|name| match name.as_str() {
+            "steps" => Some(InspectTab::Steps),
+            "laws" => Some(InspectTab::Laws),
+            "node" => Some(InspectTab::Node),
+            _ => None,
+        });
+        Preferences {
+            inspect_tab: Some(self.inspect_tab.flatten().or(last)),
+            shows_tools: self.shows_tools.or(Some(!self.tabs.is_empty())),
+            ..self.clone()
+        }
     }
 }
 

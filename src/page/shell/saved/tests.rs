@@ -33,7 +33,7 @@ fn session() -> State {
     page.act(give(CUT));
     page.act(Act::Back);
     page.act(Act::Set("work", "5s".into()));
-    page.act(Act::ShowRun(0));
+    page.show_run(0);
     page.act(Act::Branch(BranchId(1)));
     page.act(Act::Seek(5));
     page

@@ -5,12 +5,12 @@ use std::str::FromStr;
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
 
+use super::fields::Reader;
 use super::format::{Preferences, Record, SavedChallenge, SavedRecipe, Session, Workspace};
 use super::run::{SavedBranch, SavedLesson, SavedRun, SavedTimeline};
-use crate::fields::Reader;
 use crate::page::player::pace::Speed;
+use crate::page::state::Theme;
 use crate::page::state::notice::{Part, Unreadable};
-use crate::page::state::{Tab, Theme};
 
 /// The largest plausible number of runs. A larger count means that the text is corrupt.
 const MOST_RUNS: usize = 1_000;
@@ -64,7 +64,7 @@ impl Migration {
         self.preferences.speed = Speed::labelled(from.text()?);
         self.preferences.lang = Lang::of_tag(from.text()?);
         self.preferences.theme = Theme::named(from.text()?);
-        self.preferences.tabs = Some(from.text()?.split(' ').filter_map(Tab::named).collect());
+        self.preferences.tabs = from.text()?.split_whitespace().map(str::to_owned).collect();
         self.preferences.fit = Some(false);
         self.records.extend(optional(from)?.map(Record::Draft));
         from.number().filter(|count| (1..=MOST_RUNS).contains(count))

@@ -11,7 +11,7 @@ use super::keyboard::use_shortcuts;
 use super::python::use_python;
 use super::store::use_store;
 use super::toast::{toast, use_news};
-use super::worker::{use_focus, use_sight, use_worker_for};
+use super::worker::{use_focus, use_sight, use_worker};
 use crate::page::places::learn::view::progress::use_dropped_progress;
 use crate::page::places::teach::view::class::use_class;
 use crate::page::places::teach::view::connection::{ClassConnection, is_trainer};
@@ -43,13 +43,13 @@ pub fn App(props: &AppProps) -> Html {
     use_effect_with((state.lang, state.theme), |(lang, theme)| browser::dress(*lang, *theme));
     use_time(state, &act);
     use_visibility(&shell.send);
-    use_shortcuts(&act, None);
+    use_shortcuts(&act);
     use_autosave(state, &act);
     use_address(&shell.send);
     use_dropped_progress(state, &shell.send);
     use_news(&state.notice, &act);
     let dots = state.rush.as_ref().and_then(|rush| rush.request.clone());
-    use_worker_for(
+    use_worker(
         &state.lab,
         [
             state.judging.request.clone(),

@@ -9,9 +9,6 @@ use crate::page::widgets::context::Link;
 use crate::page::widgets::icons::{self, Icon, icon};
 use crate::page::widgets::on_click;
 
-#[expect(deprecated)]
-pub use crate::page::compat::{BarProps, bar};
-
 const PLACES: Text = Text::new("Places", "主导航");
 
 /// Draws the bar. In a narrow window, the style sheet writes each button's `data-word` below its icon.

@@ -18,9 +18,6 @@ use crate::page::shell::place::Place;
 use crate::page::state::{Act, Dialog, DisplayMode, State};
 use crate::page::widgets::modal::Modal;
 
-#[expect(deprecated)]
-pub use crate::page::compat::{DialogsProps, dialogs};
-
 const MAKE_LESSON: Text = Text::new("Make a lesson of this run", "把这次运行做成一课");
 
 pub(crate) fn open_dialog(state: &State, act: &Callback<Act>) -> Html {

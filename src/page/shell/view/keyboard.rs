@@ -8,18 +8,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-#[expect(deprecated)]
-pub use crate::page::compat::use_keys;
 use crate::page::shell::keys::{self, Focus};
 use crate::page::state::{Act, Dialog};
 use crate::page::widgets::focus::NEXT;
 
-/// Listens for shortcuts on the whole document. `unshifted` remaps the acts of keys pressed without Shift.
+/// Listens for shortcuts on the whole document.
 #[hook]
-pub(crate) fn use_shortcuts(act: &Callback<Act>, unshifted: Option<fn(Act) -> Act>) {
-    // Store the mapping during rendering, because Yew may run effects some time later.
-    let now = use_mut_ref(|| unshifted);
-    *now.borrow_mut() = unshifted;
+pub(crate) fn use_shortcuts(act: &Callback<Act>) {
     use_effect_with(act.clone(), move |act| {
         let act = act.clone();
         let space = listen_for_space(act.clone());
@@ -50,8 +45,7 @@ pub(crate) fn use_shortcuts(act: &Callback<Act>, unshifted: Option<fn(Act) -> Ac
                 let key = focus.and_then(|focus| keys::meaning(&event.key(), focus));
                 if let Some(key) = key.filter(applies) {
                     event.prevent_default();
-                    let change = if event.shift_key() { None } else { *now.borrow() };
-                    act.emit(change.unwrap_or(std::convert::identity)(key));
+                    act.emit(key);
                 } else if focus.is_some_and(Focus::leaves_digits)
                     && let Some(button) = button_of_key(&event.key())
                 {

@@ -82,7 +82,6 @@ fn first_stage(lang: Lang) -> (i32, i32) {
 }
 
 /// Registers `state` with the storage and the address bar. Tests call this before they mount [`app::App`].
-#[doc(hidden)]
 pub fn take_over(state: &State) {
     local_storage::note(state);
     history::begin(state);

@@ -15,7 +15,7 @@ use super::export::{Export, Format, use_exports};
 use crate::page::places::learn::plain;
 use crate::page::places::teach::view::class::{link_for_others, links_are_local};
 use crate::page::places::teach::view::printed_code::printed_code;
-use crate::page::player::diagram::{Diagram, heading};
+use crate::page::player::diagram::{TimelineView, heading};
 use crate::page::player::run::Run;
 use crate::page::player::stage::StageView;
 use crate::page::player::view::board::BoardProps;
@@ -107,7 +107,7 @@ pub fn SharePanel(props: &BoardProps) -> Html {
         RunExport::Handout => Export::Handout(handout(props, code.clone(), &link)),
     };
     let exports = use_exports(lang, &EXPORTS, &export);
-    Shell::of_acts(lang, &props.act).around(html! {
+    html! {
         <div class="share">
             <p class="gloss">{ ui.share_gloss }</p>
             if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
@@ -122,7 +122,7 @@ pub fn SharePanel(props: &BoardProps) -> Html {
             <p class="gloss">{ UP_TO_HERE.say(lang) }</p>
             { exports }
         </div>
-    })
+    }
 }
 
 /// Draws the Share dialog of a map, a comparison or an explanation.
@@ -164,7 +164,7 @@ fn plain_page(lang: Lang, lesson_state: &LessonState) -> Option<String> {
 
 /// Draws all lanes from the run's start, without a lesson's focus on one part.
 fn timeline(BoardProps { run, lang, .. }: &BoardProps) -> Html {
-    html! { <Diagram timeline={Run::new(run.look().clone())} lang={*lang} size={TIMELINE} fit=true act={Callback::noop()} /> }
+    html! { <TimelineView run={Run::new(run.look().clone())} lang={*lang} size={TIMELINE} fit=true act={Callback::noop()} /> }
 }
 
 fn mermaid_ask(props: &BoardProps) -> RunTextAsk {

@@ -62,7 +62,7 @@ pub(super) fn use_store(first: &State) -> (Rc<State>, Shell) {
         store.borrow_mut().dispatch(message);
         redraw.force_update();
     });
-    let act = use_callback(send.clone(), |act: Act, send| send.emit(Message::of_act(act)));
+    let act = use_callback(send.clone(), |act: Act, send| send.emit(Message::Act(act)));
     use_texts(waiting, &act);
     let shell = Shell { lang: state.lang, send, act };
     (state, shell)

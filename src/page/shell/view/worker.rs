@@ -4,6 +4,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use faultline_lab::message::OUTDATED;
 use faultline_lab::run_text::RunTextAsk;
 use js_sys::Promise;
 use wasm_bindgen::prelude::Closure;
@@ -27,7 +28,7 @@ pub(crate) async fn text_of(ask: &RunTextAsk) -> Option<String> {
     })
     .await;
     worker.terminate();
-    answer.ok()?.unchecked_into::<MessageEvent>().data().as_string()
+    answer.ok()?.unchecked_into::<MessageEvent>().data().as_string().filter(|text| text != OUTDATED)
 }
 
 pub(crate) struct WorkerConnection {
@@ -78,16 +79,10 @@ impl Drop for WorkerConnection {
     }
 }
 
-/// Sends new requests to the worker, and forwards its answers to `act`.
-#[hook]
-pub fn use_worker(lab: &Lab, act: &Callback<Act>) {
-    use_worker_for(lab, Default::default(), act);
-}
-
 /// Sends the new requests of `lab` to the worker, and also the `requests` of Fix it, Repair the code, Rush hour,
 /// Weak spots, Settings, Compare with…, Why? and a finished draft.
 #[hook]
-pub(super) fn use_worker_for(lab: &Lab, requests: [Option<Rc<str>>; 8], act: &Callback<Act>) {
+pub(super) fn use_worker(lab: &Lab, requests: [Option<Rc<str>>; 8], act: &Callback<Act>) {
     let [fix, rush, spots, tracks, rivals, checks, fixes, draft] = requests;
     let (connection, act) = (use_mut_ref(|| None::<WorkerConnection>), act.clone());
     let send = move |text: Rc<str>| {

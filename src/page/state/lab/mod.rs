@@ -1,19 +1,17 @@
 //! The page's side of the laboratory: its requests and their answers. `view::worker` delivers both.
 
-mod compat;
 mod parking;
 mod slots;
 
 use std::rc::Rc;
 
 use faultline_engine::words::Lang;
-use faultline_lab::ask::{Ask, Command, Drawn, Report, Shown};
+use faultline_lab::ask::{Ask, Command, Report, Shown};
 use faultline_lab::designs::DesignsAsk;
 use faultline_lab::message::FromWorker;
-use faultline_lab::sheet::{Block, Place};
+use faultline_lab::sheet::{Block, Place, Sheet};
 
 use super::{Notice, Run, State};
-use crate::page::compat::HAS_RETIRED_SHEETS;
 use crate::page::player::run;
 use crate::page::shell::place::Editor;
 use crate::page::shell::scripts;
@@ -39,11 +37,9 @@ pub struct Lab {
     place: Place,
     /// The number of clicks that led from the sheet to a step.
     visits: u32,
-    sheet: Option<Rc<Drawn>>,
+    sheet: Option<Rc<Sheet>>,
     /// Changed fields that may not have reached the worker yet.
     values: Vec<(String, String)>,
-    /// The run that follows the sliders of What if?, which only the library has.
-    slider_run: Option<Run>,
     /// The language of the sheet, once it has the verdict of a search.
     verdict_in: Option<Lang>,
     /// Whether the laboratory has replaced this sheet's job with another.
@@ -100,7 +96,7 @@ impl Lab {
         later.map(|(_, text)| Rc::clone(text))
     }
 
-    pub fn sheet(&self) -> Option<&Rc<Drawn>> {
+    pub fn sheet(&self) -> Option<&Rc<Sheet>> {
         self.sheet.as_ref()
     }
 
@@ -114,17 +110,6 @@ impl Lab {
             }
             block
         })
-    }
-
-    /// Returns the steps that the sheet lists as causes, if the sheet explains `run`.
-    pub fn causes(&self, run: &Run) -> Option<Vec<usize>> {
-        if !HAS_RETIRED_SHEETS || !matches!(self.command, Command::Why(_)) {
-            return None;
-        }
-        let sheet = self.sheet.as_ref()?;
-        self.slots.first()?.home.as_ref().filter(|home| home.is_shown_by(run))?;
-        let steps = sheet.listed_places().filter(|it| it.run == 0).map(|it| it.step as usize);
-        Some(steps.collect()).filter(|steps: &Vec<usize>| !steps.is_empty())
     }
 
     /// Returns whether the sheet was requested for `run`.
@@ -172,7 +157,6 @@ impl Lab {
     pub(crate) fn put_away(&mut self) {
         self.sheet = None;
         self.slots = Vec::new();
-        self.slider_run = None;
     }
 }
 
@@ -189,20 +173,13 @@ impl State {
             LabAct::Ask(Command::BreakAny, None) if self.is_covered_by_checks() => self.check_run(),
             LabAct::Ask(command, slot) => {
                 // A question about a run leads from an editor to that run.
-                match self.editor_shown() {
-                    Some(Editor::Script) => self.screen.is_home = false,
-                    Some(_) if HAS_RETIRED_SHEETS && matches!(command, Command::Why(_)) => {
-                        self.in_the_lab(self.lab.back())
-                    }
-                    _ => {}
+                if self.editor_shown() == Some(Editor::Script) {
+                    self.screen.is_home = false;
                 }
                 self.ask(command, slot);
             }
             // Refresh the sheet, because other fields' defaults may depend on this field.
             LabAct::Fill(name, value) => {
-                if HAS_RETIRED_SHEETS {
-                    self.follow_what_if_field(&name, &value);
-                }
                 self.lab.values.push((name, value));
                 self.ask(Command::Refresh, None);
             }
@@ -216,36 +193,36 @@ impl State {
                 Some(FromWorker::Rush(report)) => self.receive_rush_report(report),
                 Some(FromWorker::Spots(report)) => self.receive_spots_report(report),
                 Some(FromWorker::Rival(report)) => self.receive_rival_report(report),
-                None => {}
+                None => self.lose_lab(Notice::Updated),
             },
             LabAct::Visit(cell) if self.table_shown().is_some() => self.open_cell(cell),
             LabAct::Visit(place) => {
                 self.lab.visits += 1;
                 self.screen.is_home = false;
                 self.visit(place);
-                if HAS_RETIRED_SHEETS {
-                    self.note_what_if_run(place.run.to_string());
-                }
             }
             LabAct::Leave => match self.rush_behind_curves() {
                 Some(rush) => self.go(&rush),
                 None => self.close_sheet(),
             },
-            LabAct::Failed => {
-                // The user did not request the colours of a fault's slider, so that failure gets no notice.
-                if !self.give_up_length_track() {
-                    self.notice = Some(Notice::NoLab);
-                }
-                self.judging.fail();
-                self.fixes.fail();
-                self.drafts.ending.fail();
-                self.checks.fail();
-                self.give_up_rival_outcomes();
-                self.sliders.fail();
-                self.weak_spots.shown = None;
-                self.lab.put_away();
-            }
+            LabAct::Failed => self.lose_lab(Notice::NoLab),
         }
+    }
+
+    /// Gives up all that waits for the laboratory.
+    fn lose_lab(&mut self, notice: Notice) {
+        // The user did not request the colours of a fault's slider, so that failure gets no notice.
+        if !self.give_up_length_track() {
+            self.notice = Some(notice);
+        }
+        self.judging.fail();
+        self.fixes.fail();
+        self.drafts.ending.fail();
+        self.checks.fail();
+        self.give_up_rival_outcomes();
+        self.sliders.fail();
+        self.weak_spots.shown = None;
+        self.lab.put_away();
     }
 
     /// Goes to the step at which one of the sheet's runs breaks a law.
@@ -264,13 +241,10 @@ impl State {
     pub fn is_lab_outdated(&self) -> bool {
         let (lab, run) = (&self.lab, self.run());
         let homes = lab.slots.iter().filter_map(|slot| slot.home.as_ref());
-        let slider_run = lab.slider_run.as_ref().is_some_and(|slider_run| slider_run.is(run));
-        let is_of_one =
-            !matches!(lab.command, Command::Experiments | Command::Experiment(_) | Command::Table);
+        let is_of_one = !matches!(lab.command, Command::Experiments | Command::Experiment(_));
         lab.is_open()
             && !self.screen.is_home
             && is_of_one
-            && !slider_run
             && !homes.into_iter().any(|it| it.is_shown_by(run))
     }
 
@@ -310,17 +284,10 @@ impl State {
             let mut slots: Vec<Slot> = known.map(|slot| self.refreshed_slot(slot)).collect();
             if slots.is_empty() {
                 slots.push(self.slot(self.at, None));
-                if HAS_RETIRED_SHEETS && command == Command::Compare {
-                    slots = self.lay_side_by_side(slots.remove(0));
-                }
-            }
-            if HAS_RETIRED_SHEETS && command == Command::WhatIf {
-                self.lab.reset_what_if();
             }
             self.lab.asked = slots.len();
             self.lab.slots = slots;
             self.lab.visited = false;
-            self.lab.slider_run = None;
             self.lab.questions += 1;
             self.lab.place = Place { run: 0, step: self.lab.slots[0].shown.step };
             self.lab.command.clone_from(&command);
@@ -354,13 +321,7 @@ impl State {
             return;
         }
         let Some(answer) = self.receive_table_report(answer) else { return };
-        let sheet = Drawn::new(answer.sheet);
-        #[cfg(not(target_arch = "wasm32"))]
-        let sheet = sheet.with_parts(
-            crate::page::questions::sheet::written,
-            self.lab.sheet.as_deref(),
-            &self.lab.values,
-        );
+        let sheet = answer.sheet;
         self.lab.values.clear();
         self.lab.outgoing.clear();
         if !self.lab.is_open() {

@@ -84,7 +84,7 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<Message> {
         61 if is_free => Message::Resize(3 + nth as u64),
         62 if is_free => Message::ToggleStream,
         63 if is_free => Message::DepositAt(NodeId(1)),
-        64 if nth == 1 => Message::Why(WhyMessage::Toggle { law: String::new(), found: None }),
+        64 if nth == 1 => Message::Act(Act::Why { law: String::new(), found: None }),
         64 => Message::KeyMoment { onward: nth > 0 },
         66 => Message::WeakSpots(SpotsMessage::Open),
         65 if page.rivals.list.is_some() => Message::Compare(CompareMessage::Choose(nth)),
@@ -163,7 +163,7 @@ fn act(rng: &mut Pcg32, page: &State) -> Option<Act> {
         25 => Act::Play(PlayAct::FaultLasts(nth, one(rng, &[None, Some(Span::s(1))])?)),
         26 => Act::Play(one(rng, &[PlayAct::Undo, PlayAct::BeginAgain])?),
         27 => Act::Play(PlayAct::Risk(one(rng, &cures::avoided_mistakes(run.setup()))?)),
-        28 => Act::ShowRun(nth),
+        28 => Act::Why { law: String::new(), found: Some(nth as u32) },
         29 => Act::Challenge(one(rng, &LESSONS).map(|it| it.id)),
         30 => one(rng, &[Act::Draft(Some(protocol.clone())), Act::Code(protocol), Act::NextLang])?,
         31..=33 => Act::Follow(page.ways()[nth].to_string()),
@@ -246,7 +246,7 @@ fn teach(rng: &mut Pcg32, page: &State) -> Option<TeachMessage> {
         );
     }
     let (_, lessons, minutes) = one(rng, &BUILT_IN)?;
-    let plan = Plan { lessons: lessons.to_vec(), minutes };
+    let plan = Plan { lessons: lessons.to_vec(), minutes, ..Plan::default() };
     let at_home = [Resume, Write, Copy(lessons[0]), AddSlide("Lunch".into(), "At noon.".into())];
     if nth == 0 { one(rng, &at_home) } else { Some(Present(plan)) }
 }

@@ -101,7 +101,6 @@ pub struct Sweep {
     tried: LiteMap<u64, Ending>,
     pub(crate) arena: &'static Arena,
     /// The values for which somebody is still waiting at the end of the run.
-    #[doc(hidden)]
     pub unsettled: Vec<u64>,
     /// The values for which a fault of the original run does not happen.
     pub(crate) lacking_a_fault: Vec<u64>,
@@ -192,7 +191,6 @@ impl Sweep {
 
     /// Returns [`Sweep::all`], plus a sweep of the recovery time for each crash or pause without a duration. A
     /// partition gets a single sweep instead of a sweep per wire. The added sweeps come before the settings' sweeps.
-    #[doc(hidden)]
     pub fn with_returns(run: &Timeline) -> Vec<Sweep> {
         let (mut all, timed) = (Sweep::all(run), faults(run).len());
         let returns = (timed..).zip(outages(run)).filter_map(|(place, outage)| {
@@ -215,7 +213,6 @@ impl Sweep {
 
     /// Creates a sweep from `least` to `most` for the length of one entry in the run's list of interferences. Returns
     /// `None` if that fault has not happened.
-    #[doc(hidden)]
     pub fn of_length(run: &Timeline, entry: usize, least: u64, most: u64) -> Option<Sweep> {
         let made = interference::list(run, run.len()).into_iter().nth(entry)?;
         let first = faults(run).len() + outages(run).count();
@@ -245,7 +242,6 @@ impl Sweep {
     }
 
     /// Extends the range to the setting's maximum or, for a fault, to at least `LONGEST_FAULT`.
-    #[doc(hidden)]
     pub fn widened(self) -> Sweep {
         let most = match self.dial {
             Dial::Setting(Quantity { range: Range::Time { most, .. }, .. }) => most.as_us(),
@@ -256,7 +252,6 @@ impl Sweep {
     }
 
     /// Returns a maximum for a slider that includes the run's own value and the first change of outcome.
-    #[doc(hidden)]
     pub fn reach(&self) -> u64 {
         let border = self.stretches().get(1).map_or(0, |second| second.from);
         if !self.dial.is_time() {
@@ -267,7 +262,6 @@ impl Sweep {
 
     /// Returns whether the parameter affects the outcome. A count, such as a balance, changes the work rather than its
     /// timing. So where laws already break, a count matters only if it changes which laws break.
-    #[doc(hidden)]
     pub fn matters(&self) -> bool {
         let stretches = self.stretches();
         stretches.windows(2).any(|pair| {
@@ -310,7 +304,6 @@ impl Sweep {
     }
 
     /// Tells whether the run with this value leaves something open: somebody waits or is paused, or a fault is missing.
-    #[doc(hidden)]
     pub fn is_inconclusive(&self, value: u64) -> bool {
         [&self.unsettled, &self.lacking_a_fault, &self.left_paused]
             .iter()

@@ -83,7 +83,6 @@ pub fn why(timeline: &Timeline, law: Law) -> Option<Account> {
 
 /// Replays a run that breaks `law`, with the message of `step` arriving after step `other`. Returns the replay if the
 /// law holds in it.
-#[doc(hidden)]
 pub fn with_later_arrival(run: &Timeline, law: Law, step: u32, other: u32) -> Option<Timeline> {
     Counterfactuals::new(run, law, breach(run, law)?).with_later_arrival(step, other)
 }

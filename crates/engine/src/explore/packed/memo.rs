@@ -43,19 +43,6 @@ enum DecisionNode {
     Does(u32),
 }
 
-/// The full name of a message's type, as a part of the message's hash.
-///
-/// The hashes order a search, and so decide its counts of states and which of several runs it finds first. To keep
-/// both as released, a protocol's type is hashed by its path below `faultline::protocols`.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct MessageKind(&'static str);
-
-impl Hash for MessageKind {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.replace("faultline_protocols::", "faultline_protocols::protocols::").hash(state);
-    }
-}
-
 /// One thread's cache of node states, messages, steps and verdicts.
 pub(in super::super) struct Memo {
     pub(super) start: World,
@@ -64,7 +51,8 @@ pub(in super::super) struct Memo {
     verbs: &'static [&'static Verb],
     /// The states of nodes, with all timers at zero.
     pub(super) nodes: Interner<(NodeId, NodeOf<System>)>,
-    pub(super) messages: Interner<(MessageKind, Message)>,
+    /// The messages, each with the name of its type. Their hashes order a search, so moving a type changes its counts.
+    pub(super) messages: Interner<(&'static str, Message)>,
     pub(super) effects: Vec<Effect>,
     effects_heap: usize,
     /// The roots of the decision trees, keyed by node state and input.
@@ -155,7 +143,7 @@ impl Memo {
         let (from, to) = link;
         let (is_fifo, is_dated) = (self.is_fifo(from, to), it.is_dated());
         let Interned { number, hash } =
-            self.messages.intern((MessageKind(it.kind()), it.clone()), |it| it.1.share());
+            self.messages.intern((it.kind(), it.clone()), |it| it.1.share());
         PackedMessage { remaining, hash, number, from, to, is_fifo, is_dated }
     }
 

@@ -97,7 +97,6 @@ pub fn engine_left_out(cells: &[Cell]) -> Option<(Refusal, &'static str)> {
 }
 
 /// Returns the reason why the grid omits an engine, whether or not that engine could run the file.
-#[doc(hidden)]
 pub fn why_one_engine(cells: &[Cell]) -> Option<Refusal> {
     let other = missing_engine(cells)?;
     refusals::left_out(&other).or_else(|| Some(*refusals::refusal(&other)?.left_out?))

@@ -37,14 +37,12 @@ impl Index {
     }
 
     /// Returns the message that arrived or was lost in a step.
-    #[doc(hidden)]
     pub fn arrival(&self, step: usize) -> Option<&MessageLine> {
         self.messages.get(self.arrivals_between(step, step).first()?.1 as usize)
     }
 
     /// Lists the step that sent the message that arrives in `step`. For a reply, also lists the arrivals of earlier
     /// replies to the same round of requests, because the last vote decides only together with the others.
-    #[doc(hidden)]
     pub fn causes(&self, step: usize) -> Vec<usize> {
         let Some(line) = self.arrival(step) else { return Vec::new() };
         let sent_in = |step: u32| &self.messages[self.sent_between(step as usize, step as usize)];

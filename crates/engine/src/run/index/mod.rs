@@ -93,49 +93,41 @@ impl Index {
         between(&self.events, first, last, |(step, _)| *step)
     }
 
-    #[doc(hidden)]
     pub fn remarks_between(&self, first: usize, last: usize) -> &[(u32, Remark)] {
         between(&self.remarks, first, last, |(at, _)| *at)
     }
 
-    #[doc(hidden)]
     pub fn is_news(&self, step: usize) -> bool {
         self.news.binary_search_by_key(&step, |(step, _)| *step as usize).is_ok()
     }
 
-    #[doc(hidden)]
     pub fn sends_heartbeat(&self, step: usize) -> bool {
         self.heartbeats.binary_search(&(step as u32)).is_ok()
     }
 
     /// Counts the consecutive repetitive steps that end at `step`: heartbeats, polls and retries that resemble earlier
     /// ones.
-    #[doc(hidden)]
     pub fn repeats(&self, step: usize) -> usize {
         self.fresh.repeats(step)
     }
 
     /// Returns whether a step is notable, or sends a message whose arrival is notable.
-    #[doc(hidden)]
     pub fn makes_news(&self, step: usize) -> bool {
         let sent = &self.messages[self.sent_between(step, step)];
         let mut arrivals = sent.iter().filter_map(|line| line.ended);
         self.is_news(step) || arrivals.any(|(at, _)| self.is_news(at as usize))
     }
 
-    #[doc(hidden)]
     pub fn is_paused(&self, node: NodeId, step: usize) -> bool {
         since(&self.healths, step).get(node.index()) == Some(&Health::Paused)
     }
 
     /// Returns the first step that happens later than `time`.
-    #[doc(hidden)]
     pub fn first_after(&self, time: Span) -> usize {
         self.times.partition_point(|at| *at <= time) + 1
     }
 
     /// Returns whether a node ever takes a step, is sent a message, or starts with a claim.
-    #[doc(hidden)]
     pub fn takes_part(&self, node: NodeId) -> bool {
         self.nodes.contains(&Some(node))
             || self.messages.iter().any(|line| line.to == node)
@@ -159,7 +151,6 @@ impl Index {
     }
 
     /// Lists the steps among `first..=last` in which a node dropped a payment, as a replica does from its log.
-    #[doc(hidden)]
     pub fn losses_between(&self, first: usize, last: usize) -> &[u32] {
         between(&self.losses, first, last, |step| *step)
     }
@@ -177,7 +168,6 @@ impl Index {
     }
 
     /// Lists the laws that are still broken at `step`, each with the step that broke it.
-    #[doc(hidden)]
     pub fn standing_breaks(&self, step: usize) -> impl Iterator<Item = &(Law, u32)> {
         self.breaks.iter().filter(move |(law, broken)| {
             let since = *broken as usize..=step;
@@ -197,7 +187,6 @@ impl Index {
     }
 
     /// Returns the node that crashed in the middle of a step.
-    #[doc(hidden)]
     pub fn crashed_in(&self, step: usize) -> Option<NodeId> {
         Some(between(&self.mid_step_crashes, step, step, |(step, _)| *step).first()?.1)
     }

@@ -213,16 +213,12 @@ fn every_halt_and_every_disappointment_has_words() {
 
 #[test]
 fn every_fault_of_a_link_has_words() {
-    let made_by = "9.9".to_string();
-    let end = End { fingerprint: Fingerprint(0), seen: None };
-    let shared = Shared { text: String::new(), end, made_by };
     for error in [
         LinkError::NotALink,
         LinkError::Truncated,
         LinkError::Damaged,
         LinkError::TooLarge,
         LinkError::OtherFormat(9),
-        LinkError::OtherVersion(shared),
     ] {
         both(|lang| link_error(lang, &error));
         assert!(is_chinese(&link_error(Lang::Zh, &error)));

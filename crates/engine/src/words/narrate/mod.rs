@@ -24,32 +24,25 @@ mod steps;
 mod tests;
 mod undone;
 
-#[doc(hidden)]
 pub use caption::{caption, damage::blockers};
-#[doc(hidden)]
 pub use caveats::{missing_faults, still_paused};
 pub use events::event_sentence;
-#[doc(hidden)]
 pub use fragments::{capitalised, spoken_names, subject};
 pub use fragments::{list, span};
 pub use instructions::instruction_phrase;
 pub(crate) use instructions::message_phrase;
-#[doc(hidden)]
 pub use instructions::{crash_within, groups, interference, omission, suggestion};
 pub use labels::phrase;
 pub use laws::verdict_word;
-#[doc(hidden)]
 pub use mermaid::mermaid;
 pub(crate) use money::headline_of_calls;
 pub use money::{
     account_name, drift, headline, news, payment_name, payment_outcome, settlement_word, times,
 };
-#[doc(hidden)]
 pub use money::{has_balances, news_of_run, outcome_in_run, request_name, without_requests};
 pub use protocols::protocol_title;
 pub use refusals::{misfire_sentence, refusal};
 pub use scripts::{halt, link_error, script_error, unmet};
 pub use settings::{setting, setting_error, value};
 pub use steps::step_sentence;
-#[doc(hidden)]
 pub use undone::{undone, why_refused, why_undone};

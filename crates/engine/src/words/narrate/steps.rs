@@ -120,7 +120,7 @@ pub(super) fn event_clauses(
 /// submits order 42 to gateway", "lock:order:42 expires at redis".
 fn speaks_of_another(record: &StepRecord) -> bool {
     record.command.is_some()
-        || record.fired.as_ref().is_some_and(|timer| timer.subject() == Subject::Thing)
+        || record.fired.as_ref().is_some_and(|timer| timer.subject == Subject::Thing)
 }
 
 /// Returns a remark that names the request's sender, if the step deleted another worker's lock.
@@ -182,7 +182,7 @@ pub(super) fn timer_clauses(lang: Lang, record: &StepRecord) -> impl Iterator<It
 
 /// Returns the clause that reports a crash in mid-step. The caller adds the node's name.
 pub(super) fn crash_clause(lang: Lang, names: &[String], record: &StepRecord) -> Option<String> {
-    if record.crashed_saving() {
+    if record.crashed_saving {
         return Some(say(lang, "crashes before it saves to disk", "在落盘之前崩溃", &[]));
     }
     let unsent = record.unsent.iter().map(|unsent| {

@@ -73,12 +73,10 @@ pub use deadlines::{Calendar, Deadlines};
 use deadlines::{SOME_DAY, WithUnixTime};
 pub use effect::{Effect, Effects};
 use entry::Entry;
-#[doc(hidden)]
 pub use keys::key_in;
 pub use reply::Reply;
 pub use request::Request;
 pub use scripts::Script;
-#[doc(hidden)]
 pub use session::Session;
 pub use value::Value;
 
@@ -177,7 +175,6 @@ impl Keyspace {
     }
 
     /// Returns all keys in order, with their values in printable form.
-    #[doc(hidden)]
     pub fn shown(&self) -> impl Iterator<Item = (&Key, &impl std::fmt::Display)> {
         self.values.iter()
     }

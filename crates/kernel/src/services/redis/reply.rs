@@ -46,7 +46,6 @@ impl Reply {
 
     /// Returns the message of the first *gap* in this reply or in a nested one. A gap is an error that reports a
     /// feature that is not modelled, or a limit of Faultline's own. It aborts a script, which cannot catch it.
-    #[doc(hidden)]
     pub fn gap(&self) -> Option<String> {
         match self {
             // Real Redis errors do not contain the word "Faultline".

@@ -50,13 +50,11 @@ pub struct GoalHint {
 
 impl LessonState {
     /// Returns the goal while its screen is open.
-    #[doc(hidden)]
     pub fn goal(&self) -> Option<&FaultGoal> {
         self.interlude.as_ref()?.goal.as_ref()
     }
 
     /// Returns the open goal, if it asks the learner to place a fault.
-    #[doc(hidden)]
     pub fn goal_in_hand(&self) -> Option<&FaultGoal> {
         self.goal().filter(|goal| !goal.is_order())
     }
@@ -66,25 +64,21 @@ impl LessonState {
     }
 
     /// Returns the script's lines for the goal of the open page.
-    #[doc(hidden)]
     pub fn goal_texts(&self) -> Option<&Variation> {
         self.goal_lines(self.at)
     }
 
     /// Tells whether this screen shows the solution: it follows a goal that the learner has not won.
-    #[doc(hidden)]
     pub fn is_at_solution(&self) -> bool {
         self.screen_beside(false) == Some(Some(Interlude::Goal)) && self.goal_record.win.is_none()
     }
 
     /// Tells whether the attempt that is shown has won.
-    #[doc(hidden)]
     pub fn has_won(&self) -> bool {
         self.own_try.as_ref().is_some_and(|own| own.verdict == Some(WON))
     }
 
     /// Shows the goal's hint, or takes it away. [`LessonState::paint_hint`] fills its map.
-    #[doc(hidden)]
     pub fn show_hint(&mut self, is_shown: bool) {
         let Some(goal) = self.goal_mut() else { return };
         let mut untried = Vec::new();
@@ -99,7 +93,6 @@ impl LessonState {
     }
 
     /// Tries one more place for the hint. Returns `None` if none is left.
-    #[doc(hidden)]
     pub fn paint_hint(&mut self) -> Option<Spot> {
         let goal = self.goal_mut()?;
         let spot = goal.hint.as_mut()?.untried.pop()?;
@@ -110,7 +103,6 @@ impl LessonState {
     }
 
     /// Shows the run of a mark on one of the screen's maps.
-    #[doc(hidden)]
     pub fn try_mark(&mut self, map: usize, spot: Spot) {
         if let Some(mut run) =
             self.maps().get(map).and_then(|plan| plan.baseline.struck(plan.fault, spot))
@@ -121,7 +113,6 @@ impl LessonState {
     }
 
     /// Makes an attempt with the goal's fault at `spot`.
-    #[doc(hidden)]
     pub fn place_fault(&mut self, spot: Spot) {
         if let Some(mut run) = self.goal().and_then(|goal| goal.run_at(spot)) {
             run.seek(spot.after + 1);
@@ -217,14 +208,12 @@ impl LessonState {
     }
 
     /// Continues after a won goal, skipping the parts that only retell the same run.
-    #[doc(hidden)]
     pub fn resume_after_win(&mut self) {
         self.turn_to(self.page_for_winner(self.at) + 1);
         self.note_resumed();
     }
 
     /// Returns the number of the part that Next leads to. A winner skips the parts that only retell the same run.
-    #[doc(hidden)]
     pub fn next_number(&self) -> usize {
         let has_passed_goal = (0..=self.at).any(|page| self.goal_lines(page).is_some());
         let skips = self.goal_record.win.is_some()
@@ -260,7 +249,6 @@ impl LessonState {
     }
 
     /// Tells whether this is the screen on which the lesson resumes after a win or a played answer.
-    #[doc(hidden)]
     pub fn resumes_here(&self) -> bool {
         self.goal_record.resumed_at == Some(self.at) && self.interlude.is_none() && !self.prologue
     }

@@ -38,7 +38,6 @@ pub(super) struct Causes<'a> {
 impl Scene {
     /// Lays out an explanation's figure in `width` by `height` pixels, with text as large as the content allows.
     /// Also returns the scale factor to draw it with. A height of 0 means the natural height.
-    #[doc(hidden)]
     #[inline(never)]
     pub fn of_causes(
         run: &Timeline,

@@ -135,8 +135,8 @@ pub fn hold(reply: &Reply) -> Result<Option<Fence>, Span> {
 }
 
 impl Ask {
-    /// The request that reads the lock's holder with `GET`. This enum is released and cannot gain a
-    /// variant, so the request is encoded with an impossible token.
+    /// The request that reads the lock's holder with `GET`. A new variant would change
+    /// fingerprints, so the request is encoded with an impossible token.
     pub(crate) const HOLDER: Ask = Ask::Replicas(Some(Fence(u64::MAX)));
 
     fn means(self, request: &Request) -> Text {

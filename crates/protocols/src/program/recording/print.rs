@@ -7,7 +7,6 @@ use super::{HEAD, Recording};
 impl Recording {
     /// Lists all that the recordings in `text` hold, also if the source has been edited since. Equal steps are listed
     /// once.
-    #[doc(hidden)]
     pub fn contents(text: &str) -> Result<Vec<String>, &'static str> {
         let mut contents = Vec::new();
         for packed in text.split(HEAD).skip(1) {

@@ -37,7 +37,6 @@ impl UnobservedIds {
 
 impl Server {
     /// Lists the ids that a recipe does not observe. The server must have run its setup and nothing else.
-    #[doc(hidden)]
     pub fn unobserved_ids(&self, recipe: &Recipe) -> Vec<UnobservedIds> {
         let (mut classes, drawn) = flow::follow(recipe);
         for (key, row) in self.rows.iter() {
@@ -72,7 +71,6 @@ impl Server {
     }
 
     /// Gives each call's session its own series of these ids.
-    #[doc(hidden)]
     pub fn number_by_session(&mut self, ids: &UnobservedIds) {
         let first = self.last_drawn(ids.table, ids.column) + 1;
         for nth in 0..MAX_CALLS as u32 {

@@ -73,7 +73,7 @@ impl State {
     /// Opens a generated lesson in the script editor, and keeps what was typed there.
     pub(super) fn open_lesson_of_run(&mut self, text: String) {
         let Ok(opened) = Opened::new(Editor::Script, self.lang, &text, &[]) else {
-            self.notice = Some(Notice::NoLesson(NO_LESSON.say(self.lang).into()));
+            self.notice = Some(Notice::Plain(NO_LESSON.say(self.lang).into()));
             return;
         };
         self.go_home(Place::Code(Editor::Script));

@@ -20,7 +20,7 @@ fn played(script: &str) -> Run {
 }
 
 fn lesson_of(run: &Run, kept: &[&str]) -> String {
-    Runner::for_page().ask(&lesson_ask(run, kept).unwrap().write()).unwrap()
+    Runner::default().ask(&lesson_ask(run, kept).unwrap().write()).unwrap()
 }
 
 /// Checks the lesson of a run against that run, and tells whether it has a cure.

@@ -27,6 +27,8 @@ pub struct CodeAreaProps {
     pub oninput: Callback<InputEvent>,
     /// Errors with their lines, from 1. An error with line 0 marks no line.
     pub troubles: Vec<(usize, String)>,
+    /// The marked lines. Each line of this text has a line number, a kind (`ran`, `noted` or `blamed`) and a note.
+    pub marks: AttrValue,
     /// The id of the element that lists the errors.
     pub described_by: AttrValue,
 }
@@ -48,23 +50,10 @@ pub fn CodeArea(props: &CodeAreaProps) -> Html {
         <code-area>
             <textarea ref={props.area.clone()} class="code" spellcheck="false" autocomplete="off" autocapitalize="off"
                 aria-label={props.label.clone()} aria-invalid={is_invalid.to_string()} aria-describedby={props.described_by.clone()}
-                data-language={props.language} data-troubles={troubles}
+                data-language={props.language} data-troubles={troubles} data-marks={props.marks.clone()}
                 value={props.value.clone()} oninput={props.oninput.clone()} />
         </code-area>
     }
-}
-
-/// Marks lines in the editor. Each line of `marks` has a line number, a kind (`ran`, `noted` or `blamed`) and a note.
-/// This is a hook because [`CodeAreaProps`] is released, and cannot grow.
-#[hook]
-pub(crate) fn use_line_marks(area: &NodeRef, marks: &str) {
-    let area = area.clone();
-    use_effect_with(marks.to_owned(), move |marks| {
-        if let Some(area) = area.cast::<HtmlTextAreaElement>() {
-            // Fails only for an invalid name.
-            let _ = area.set_attribute("data-marks", marks);
-        }
-    });
 }
 
 /// Puts the cursor at the end of a line, counted from 1, and moves the focus there.

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::area::{CodeArea, select_line, use_line_marks};
+use super::area::{CodeArea, select_line};
 use super::loading::loading;
 use super::markers::Markers;
 use super::misplaced;
@@ -53,7 +53,7 @@ const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
 pub(super) struct EditorFrameProps {
     pub(super) editor: Editor,
     pub(super) text: AttrValue,
-    /// The marked lines, for `use_line_marks`.
+    /// The marked lines, for `CodeArea`.
     pub(super) marks: String,
     pub(super) spare: Vec<SpareText>,
     pub(super) is_exercise: bool,
@@ -74,7 +74,6 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
     let (lang, act, send) = (use_lang(), use_act(), use_send().reform(Message::Code));
     let (area, answer, main_button) = (use_node_ref(), use_node_ref(), use_shortcut());
     let loaded = use_loaded(editor.language());
-    use_line_marks(&area, &props.marks);
     let refused = use_state(|| None::<Refusal>);
     let checked = use_memo((text.clone(), lang), |(text, lang)| match editor {
         Editor::Script => match scripts::read(*lang, text) {
@@ -131,7 +130,7 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
                 { example_buttons(props, lang, &send) }
                 { notes(props, lang, &act, &send) }
                 <CodeArea area={area.clone()} {language} label={words.label.say(lang)} value={text.to_string()}
-                    {oninput} troubles={marked} described_by="code-troubles" />
+                    {oninput} troubles={marked} marks={props.marks.clone()} described_by="code-troubles" />
                 if editor == Editor::Script {
                     <div class="code-aids"><Snippets {text} step={props.step} area={area.clone()} /><Outline {text} /></div>
                 }

@@ -27,12 +27,6 @@ const RECORDED: Text = Text::new(
     "这些调用是用 {} 录下的。要试别的故障，请用命令行。",
 );
 
-/// Draws the story and the program's lines outside the player.
-pub fn listing(state: &State, act: &Callback<Act>) -> Html {
-    let both = html! { <>{ program_story(state, act) }<CodePanel run={state.run().clone()} /></> };
-    Shell::of_acts(state.lang, act).around(both)
-}
-
 #[inline(never)]
 pub(crate) fn program_story(state: &State, act: &Callback<Act>) -> Html {
     let (lang, run) = (state.lang, state.run().look());

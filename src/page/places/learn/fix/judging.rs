@@ -40,7 +40,6 @@ impl Judging {
 
 impl State {
     /// Returns the latest request to judge a fix, which a `lab::Runner` answers.
-    #[doc(hidden)]
     pub fn fix_request(&self) -> Option<&str> {
         self.judging.request.as_deref()
     }

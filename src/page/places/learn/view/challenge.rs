@@ -38,7 +38,7 @@ pub fn challenge(state: &State, act: &Callback<Act>) -> Html {
     };
     let par = taken.par.map_or_else(|| "…".to_owned(), |par| par.to_string());
     let more = format!("{} {} · {} {par}", ui.faults_used, standing.faults, ui.par);
-    let why = Act::Lab(LabAct::Ask(Command::Why(taken.law.name.into()), None));
+    let why = Act::Why { law: taken.law.name.into(), found: None };
     let buttons = won.then_some((ui.why, why)).into_iter().chain([
         (ui.challenge_again, Act::Challenge(Some(taken.lesson))),
         (ui.close, Act::Challenge(None)),

@@ -39,7 +39,7 @@ pub(super) fn course(state: &State) -> Html {
         });
         rows.push(row(state, lesson, learnt.unwrap_or_default()));
     }
-    let title = match state.teach.title_of(&state.plan) {
+    let title = match state.plan.title.trim() {
         _ if state.next_in_course(true).is_none() => FINISHED.say(lang),
         "" => ReadingPath::of(&state.plan).map_or(COURSE, |path| path.title).say(lang),
         own => own,

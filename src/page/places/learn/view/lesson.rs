@@ -20,9 +20,6 @@ use crate::page::widgets::crumb::{ALL_LESSONS, crumb};
 use crate::page::widgets::named::coloured;
 use crate::page::widgets::on_click;
 
-#[expect(deprecated)]
-pub use crate::page::compat::{LessonProps, lesson_panel};
-
 pub(super) const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
 const NEXT: Text = Text::new("Next lesson", "下一课");
 const RESULTS: Text = Text::new("Your results", "查看成绩");

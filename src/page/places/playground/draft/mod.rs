@@ -168,7 +168,7 @@ impl State {
                 if self.run().look().broken().is_empty() {
                     self.change(seek_result);
                 }
-                self.update_why(WhyMessage::Toggle { law: String::new(), found: None });
+                self.toggle_why("", None);
             }
             DraftMessage::Replay(nth) if let Some(old) = self.exposing_run(&draft, nth) => {
                 let (run, lapses) =

@@ -29,7 +29,7 @@ fn the_run_follows_the_thumb_as_the_track_says_and_a_slide_is_one_undo() {
     // Opening Settings takes over the worker, so the track must be requested again afterwards.
     page.0.act(Act::Dialog(Some(Dialog::Settings)));
     page.0.act(Act::Dialog(None));
-    let mut runner = Runner::for_page();
+    let mut runner = Runner::default();
     runner.ask(page.0.sliders.request.as_ref().unwrap());
     page.0.act(Act::Lab(LabAct::Answered(runner.work(|| 0.0).unwrap())));
     let TrackState::Painted(track) = page.slider().track else { panic!("no track") };

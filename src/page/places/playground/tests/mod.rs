@@ -354,9 +354,15 @@ fn a_service_that_is_cut_off_may_ask_for_ever() {
 
 #[test]
 fn an_example_keeps_the_program_that_was_typed() {
+    use crate::page::places::code::CodeMessage;
+    use crate::page::shell::place::Editor;
+    use crate::page::state::message::Message;
+
     let mut page = Page::of("lock/redis");
     page.0.act(Act::Code("mine".into()));
-    recipes::ALL.iter().for_each(|it| page.0.act(Act::Example(it.text)));
+    recipes::ALL
+        .iter()
+        .for_each(|it| page.0.update(Message::Code(CodeMessage::Example(Editor::Python, it.text))));
     page.0.act(Act::TakeSpare(0));
     assert_eq!((page.0.code.as_deref(), page.0.spare.len()), (Some("mine"), 0));
 }

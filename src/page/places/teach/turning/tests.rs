@@ -127,7 +127,7 @@ fn each_row_of_the_agenda_leads_to_its_slide() {
 #[test]
 fn the_speaker_hears_of_a_break_before_it_and_of_the_next_lesson_during_it() {
     let lessons = vec!["shipped-twice", "the-herd", "slow-is-not-dead", "double-spend"];
-    let mut page = presenting(Plan { lessons, minutes: 15 });
+    let mut page = presenting(Plan { lessons, minutes: 15, ..Plan::default() });
     page.update(Message::Teach(TeachMessage::Jump((2, super::SlidePosition::After(0)))));
     assert!(prompt(&page).join("\n").contains("The next lesson:\nDouble spend"));
     page.act(BACK);
@@ -147,7 +147,7 @@ fn an_opening_tells_the_phones_nothing_of_the_damage() {
 
 #[test]
 fn escape_leaves_and_the_title_comes_back_with_its_times_after_a_reload() {
-    let own = Plan { lessons: vec!["double-spend"], minutes: 40 };
+    let own = Plan { lessons: vec!["double-spend"], minutes: 40, ..Plan::default() };
     for plan in [built_in().next().unwrap().1, own.clone()] {
         let mut page = presenting(plan.clone());
         page.update(Message::Teach(TeachMessage::Plan(own.clone())));

@@ -49,7 +49,7 @@ pub(super) fn courses(state: &State) -> Html {
     html! {
         <div class="courses">
             for (name, plan) in all {
-                <CourseOutline {name} title={if name == LINKED { state.teach.title_of(&plan) } else { "" }.to_owned()} {plan} />
+                <CourseOutline {name} {plan} />
             }
             { next(state) }
         </div>
@@ -118,8 +118,6 @@ fn Start(StartProps { label, subject, message }: &StartProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub(super) struct CourseOutlineProps {
     pub name: Text,
-    /// The trainer's title for the course, or empty.
-    pub title: String,
     pub plan: Plan,
     /// Whether this is the trainer's own course, whose lessons can be moved and removed.
     #[prop_or_default]
@@ -130,7 +128,7 @@ pub(super) struct CourseOutlineProps {
 
 #[component]
 pub(super) fn CourseOutline(
-    CourseOutlineProps { name, title, plan, is_planned, children }: &CourseOutlineProps,
+    CourseOutlineProps { name, plan, is_planned, children }: &CourseOutlineProps,
 ) -> Html {
     let (lang, send) = (use_lang(), use_send());
     let change = |sign: &'static str, label: String, plan: Plan| {
@@ -158,13 +156,13 @@ pub(super) fn CourseOutline(
     html! {
         <section class={classes!("hub-card", "course", (plan.lessons.len() > MOST_IN_A_COLUMN).then_some("long"))}>
             <header>
-                <h3>{ if title.is_empty() { name.say(lang) } else { title }.to_owned() }</h3>
+                <h3>{ if plan.title.trim().is_empty() { name.say(lang) } else { plan.title.trim() }.to_owned() }</h3>
                 <p>{ length(lang, plan) }</p>
                 { time_bar(lang, plan) }
                 <Start label={PRESENT} subject={name.say(lang)} message={TeachMessage::Present(plan.clone())} />
             </header>
             <ol>{ for plan.timetable(lang).into_iter().map(row) }</ol>
-            <footer>{ children.clone() }<Materials name={*name} title={title.clone()} plan={plan.clone()} /></footer>
+            <footer>{ children.clone() }<Materials name={*name} plan={plan.clone()} /></footer>
         </section>
     }
 }

@@ -13,7 +13,7 @@ use super::class::{link_for_others, links_are_local};
 use super::courses::{OPTIONAL, clock};
 use super::printed_code::{exercise_code, printed_code, printed_cure, printed_fixes};
 use crate::page::places::teach::course::course_link;
-use crate::page::player::diagram::Diagram;
+use crate::page::player::diagram::TimelineView;
 use crate::page::player::run::Run;
 use crate::page::shell::route::Route;
 use crate::page::shell::view::export::{Export, use_exports};
@@ -54,14 +54,12 @@ enum MaterialsExport {
 #[derive(Properties, PartialEq)]
 pub(super) struct MaterialsProps {
     pub name: Text,
-    /// The trainer's title for the course, or empty.
-    pub title: String,
     pub plan: Plan,
 }
 
 /// Draws the button for a course's materials, and the dialog that it opens.
 #[component]
-pub(super) fn Materials(MaterialsProps { name, title, plan }: &MaterialsProps) -> Html {
+pub(super) fn Materials(MaterialsProps { name, plan }: &MaterialsProps) -> Html {
     let (lang, is_open) = (use_lang(), use_state(|| false));
     let (open, close) = (is_open.setter(), is_open.setter());
     let label = labelled(lang, TITLE.say(lang), name.say(lang));
@@ -69,16 +67,16 @@ pub(super) fn Materials(MaterialsProps { name, title, plan }: &MaterialsProps) -
         <>
             <button type="button" class="link" aria-label={label} onclick={move |_| open.set(true)}>{ TITLE.say(lang) }</button>
             if *is_open {
-                <Modal title={name.say(lang)} {lang} on_close={move |()| close.set(false)}><MaterialsDialog name={*name} title={title.clone()} plan={plan.clone()} /></Modal>
+                <Modal title={name.say(lang)} {lang} on_close={move |()| close.set(false)}><MaterialsDialog name={*name} plan={plan.clone()} /></Modal>
             }
         </>
     }
 }
 
 #[component]
-fn MaterialsDialog(MaterialsProps { plan, title, .. }: &MaterialsProps) -> Html {
+fn MaterialsDialog(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
     let lang = use_lang();
-    let link = use_link(plan, title);
+    let (link, title) = (use_link(plan), plan.title.trim());
     let local = links_are_local().then(|| html! { <p class="local">{ LOCAL.say(lang) }</p> });
     let counted = fill(
         Text::new("Faultline: {} lessons", "Faultline：{} 课").say(lang),
@@ -88,7 +86,7 @@ fn MaterialsDialog(MaterialsProps { plan, title, .. }: &MaterialsProps) -> Html 
         html! {
             <>
                 <figure>{ qr(lang, &link) }{ local.clone() }</figure>
-                <h1>{ if title.is_empty() { &counted } else { title }.clone() }</h1>
+                <h1>{ if title.is_empty() { &counted } else { title }.to_owned() }</h1>
                 { schedule(lang, plan) }
                 if has_link { <p>{ link.clone() }</p> }
             </>
@@ -117,7 +115,7 @@ fn MaterialsDialog(MaterialsProps { plan, title, .. }: &MaterialsProps) -> Html 
 
 /// Returns the course's link. The trainer's own lessons are uncompressed in it until the browser has compressed them.
 #[hook]
-fn use_link(plan: &Plan, title: &str) -> String {
+fn use_link(plan: &Plan) -> String {
     let small = use_state(Vec::<(String, Vec<u8>)>::new);
     use_effect_with(plan.clone(), {
         let set = small.setter();
@@ -135,7 +133,7 @@ fn use_link(plan: &Plan, title: &str) -> String {
     let deflate = |text: &str| {
         small.iter().find(|it| it.0 == text).map_or_else(|| link::stored(text), |it| it.1.clone())
     };
-    link_for_others(&course_link(plan, title, deflate))
+    link_for_others(&course_link(plan, deflate))
 }
 
 fn schedule(lang: Lang, plan: &Plan) -> Html {
@@ -192,7 +190,7 @@ fn page(lang: Lang, plan: &Plan, lesson: &Arc<Lesson>) -> Option<Html> {
             if let Some(code) = code { <figure>{ code }</figure> }
             <h1>{ lesson.title(lang).to_owned() }</h1>
             <p>{ prose(lesson.teaser(lang)) }</p>
-            <Diagram timeline={Run::of_lesson(lesson_state)} {lang} size={(900, 430)} fit=true selected={None} causes={None} act={Callback::noop()} />
+            <TimelineView run={Run::of_lesson(lesson_state)} {lang} size={(900, 430)} fit=true act={Callback::noop()} />
             { listings }
             { part(before, &summary.cause) }
             { fixes }

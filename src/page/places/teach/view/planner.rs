@@ -10,8 +10,8 @@ use yew::prelude::*;
 use super::courses::{CourseOutline, YOURS};
 use super::{OWN_LESSONS, own_lessons, rehearsal, sending};
 use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::course::LONGEST_TITLE;
 use crate::page::places::teach::course::{LESSON_MINUTES, built_in, paced};
-use crate::page::places::teach::titles::LONGEST_TITLE;
 use crate::page::state::message::Message;
 use crate::page::widgets::context::{Link, use_lang, use_send};
 
@@ -71,14 +71,13 @@ fn shown_minutes(plan: &Plan) -> String {
 #[derive(Properties, PartialEq)]
 pub(super) struct PlannerProps {
     pub plan: Plan,
-    pub title: String,
     pub chapter: Option<String>,
     /// The ids of the trainer's own lessons.
     pub own: Vec<&'static str>,
 }
 
 #[component]
-pub(super) fn Planner(PlannerProps { plan, title, chapter, own }: &PlannerProps) -> Html {
+pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
     let groups = groups(lang, own);
     let open =
@@ -142,9 +141,9 @@ pub(super) fn Planner(PlannerProps { plan, title, chapter, own }: &PlannerProps)
                     </div>
                 </div>
             } else {
-                <CourseOutline name={YOURS} title={title.trim().to_owned()} plan={plan.clone()} is_planned=true>
+                <CourseOutline name={YOURS} plan={plan.clone()} is_planned=true>
                     <label class="field wide">{ TITLE.say(lang) }
-                        <input type="text" maxlength={LONGEST_TITLE.to_string()} value={title.clone()} oninput={name} />
+                        <input type="text" maxlength={LONGEST_TITLE.to_string()} value={plan.title.clone()} oninput={name} />
                     </label>
                     <NewSlide />
                     <label class="field">{ MINUTES.say(lang) }

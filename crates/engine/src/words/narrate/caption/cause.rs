@@ -48,7 +48,7 @@ impl CaptionedStep<'_> {
             )),
             (_, Some(_)) if is_submit && record.node.is_some_and(is_phone) => Cause::Implied,
             (_, Some(_)) if is_submit => Cause::Whole(clause),
-            (Some(timer), _) => match timer.subject() {
+            (Some(timer), _) => match timer.subject {
                 Subject::Node => Cause::Own(clause),
                 Subject::NodesOwn => Cause::Moment(clause),
                 Subject::Thing if !record.events.is_empty() => Cause::Implied,

@@ -50,7 +50,7 @@ pub fn caption(lang: Lang, run: &Timeline) -> Option<String> {
     if deeds.is_empty() && !matches!(record.step.action, Action::Crash { .. }) {
         deeds.extend(timer_clauses(lang, record).take(1));
     }
-    if record.crashed_saving() {
+    if record.crashed_saving {
         deeds.push(step.say("crashes before saving", "还没落盘就崩溃了", &[]));
     } else if record.crashed_mid_step().is_some() {
         deeds.push(step.say("crashes", "随即崩溃", &[]));

@@ -5,7 +5,6 @@
 //! miss, the script runs once from its start, reusing the replies that it has already received. The latest run that is
 //! too long for the cache is stored separately.
 
-mod compat;
 mod interpreter;
 mod meter;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -21,8 +20,6 @@ use super::commands::{self, CommandResult};
 use super::database::Database;
 use super::reply::Reply;
 use super::resp::parse_reply;
-#[allow(deprecated)]
-pub use compat::answer;
 
 /// The maximum total size of the replies that one script receives.
 const MOST_REPLY_BYTES: usize = 4 << 20;

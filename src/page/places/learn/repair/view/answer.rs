@@ -124,7 +124,7 @@ fn pills(lang: Lang, titles: &[Text], report: Option<&RepairReport>) -> Html {
     html! { <ol class="checks-pills">{ for (0..).zip(titles).map(pill) }</ol> }
 }
 
-/// Lists the lines that the answer's run passed through, for `use_line_marks`. An edited text has no marks.
+/// Lists the lines that the answer's run passed through, for `CodeArea`. An edited text has no marks.
 pub(crate) fn line_marks(state: &State, text: &str) -> String {
     let mut marks = String::new();
     let Some(program) = state.checked_program().filter(|program| program.text == text) else {

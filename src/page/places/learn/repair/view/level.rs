@@ -9,7 +9,7 @@ use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::answer::{AnswerFrame, answer, help, line_marks, paragraph};
-use crate::page::places::code::view::area::{CodeArea, go_to_line, use_line_marks};
+use crate::page::places::code::view::area::{CodeArea, go_to_line};
 use crate::page::places::code::view::frame::{ANSWER, use_shortcut};
 use crate::page::places::learn::repair::work::{LevelWork, SOLUTION};
 use crate::page::places::learn::repair::{RepairMessage, TITLE};
@@ -147,7 +147,6 @@ fn LevelScreen(
         (use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref());
     // The answer's figure will need the interpreter.
     let _ = use_loaded(Some(level.language));
-    use_line_marks(&area, marks);
     use_effect_with((*error_line, area.clone()), |(line, area)| {
         if let Some((line, area)) = line.zip(area.cast::<HtmlTextAreaElement>()) {
             go_to_line(&area, line as usize);
@@ -185,7 +184,7 @@ fn LevelScreen(
                 { head.clone() }
                 <div class="repair-editor" ref={&editor}>
                     <CodeArea {area} {language} label={PROGRAM.say(lang)} value={work.text(level).to_owned()}
-                        {oninput} troubles={Vec::new()} described_by="repair-hints" />
+                        {oninput} troubles={Vec::new()} marks={marks.clone()} described_by="repair-hints" />
                     if !work.spare.is_empty() { { button(BRING_BACK, RepairMessage::BringBack, None, false) } }
                 </div>
                 <div id="repair-hints" ref={hints} aria-live="polite">

@@ -2,12 +2,7 @@
 //!
 //! Sessions of version 2 are stored in it.
 
-mod compat;
-
 use std::str::FromStr;
-
-#[allow(deprecated)]
-pub use compat::Writer;
 
 /// A sequential reader of fields. Its methods return `None` if the text is malformed or has ended.
 #[derive(Clone)]
@@ -39,7 +34,7 @@ impl<'a> Reader<'a> {
         self.text()?.parse().ok()
     }
 
-    /// Reads a field written by [`Writer::put_option`].
+    /// Reads an empty field as `None`, and one with a leading `=` as `Some`.
     pub fn option(&mut self) -> Option<Option<&'a str>> {
         let field = self.text()?;
         if field.is_empty() { Some(None) } else { field.strip_prefix('=').map(Some) }
@@ -57,15 +52,9 @@ mod tests {
     use super::*;
 
     #[test]
-    #[allow(deprecated)]
     fn what_was_written_is_read() {
-        let mut writer = Writer::default();
-        writer.put("两行\n3:");
-        writer.put(7);
-        writer.put_option(None::<&str>);
-        writer.put_option(Some(""));
-        let text = writer.finish();
-        let mut reader = Reader::new(&text);
+        let text = "9:两行\n3:\n1:7\n0:\n1:=\n";
+        let mut reader = Reader::new(text);
         assert_eq!(reader.text(), Some("两行\n3:"));
         assert_eq!(reader.number(), Some(7));
         assert_eq!(reader.option(), Some(None));

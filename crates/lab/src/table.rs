@@ -1,12 +1,12 @@
 //! The table of an arena's protocols as the page shows it: a glyph for each run, and words where it ends unusually.
 
-use faultline_engine::catalog::ARENAS;
-use faultline_engine::measure::trials::{Candidate, Ending, Fate, candidates};
+use faultline_engine::catalog::{ARENAS, Arena};
+use faultline_engine::measure::costs::Cost;
+use faultline_engine::measure::trials::{Candidate, Ending, Fate, candidates, comparable};
 use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, trials as say};
 use faultline_protocols::trial::Trial;
 
-use super::{Table, head};
 use crate::footnotes::Footnotes;
 use crate::runner::{Job, Working};
 use crate::sheet::{Block, Item, Line, Place, Sheet, Tone};
@@ -26,16 +26,27 @@ const LEAD: Text = Text::new(
 );
 
 /// The job that fills the table. A cell's `note` has its whole outcome, and its `text` the words to show.
-pub(crate) struct GlyphTable(Table);
+pub(crate) struct GlyphTable {
+    arena: &'static Arena,
+    left: std::vec::IntoIter<Candidate>,
+    rows: Vec<CandidateRow>,
+    /// Each candidate's costs by column. Only recommended and equally safe settings are included.
+    costs: Vec<(Candidate, Vec<Option<Cost>>)>,
+}
+
+struct CandidateRow {
+    candidate: Candidate,
+    endings: Vec<Option<Ending>>,
+}
 
 impl GlyphTable {
     pub(crate) fn of(arena_id: &str) -> Option<GlyphTable> {
-        let mut table = Table::of(ARENAS.iter().find(|arena| arena.id == arena_id)?, 0);
+        let arena = ARENAS.iter().find(|arena| arena.id == arena_id)?;
         // The page collapses the rows with mistakes, so they are played last.
         let (recommended, mistakes): (Vec<_>, Vec<_>) =
-            table.left.partition(|candidate| candidate.set.is_empty());
-        table.left = [recommended, mistakes].concat().into_iter();
-        Some(GlyphTable(table))
+            candidates(arena).into_iter().partition(|candidate| candidate.set.is_empty());
+        let left = [recommended, mistakes].concat().into_iter();
+        Some(GlyphTable { arena, left, rows: Vec::new(), costs: Vec::new() })
     }
 
     /// Draws a candidate's row, which is blank until it has been played. Adds its cells' scripts to `runs`.
@@ -46,7 +57,7 @@ impl GlyphTable {
         runs: &mut Vec<String>,
         footnotes: &mut Footnotes,
     ) -> Line {
-        let (Table { arena, rows, .. }, head) = (&self.0, head(lang, candidate));
+        let (GlyphTable { arena, rows, .. }, head) = (self, head(lang, candidate));
         let is_same =
             |other: &Candidate| other.entry.id == candidate.entry.id && other.set == candidate.set;
         let Some(row) = rows.iter().find(|row| is_same(&row.candidate)) else {
@@ -73,6 +84,29 @@ impl GlyphTable {
         };
         Line { head, cells: arena.trials.all.iter().zip(&row.endings).map(cell).collect() }
     }
+
+    /// Adds the table of the protocols' costs.
+    fn add_costs(&self, sheet: Sheet, lang: Lang) -> Sheet {
+        let Some(costs) = &self.arena.trials.costs else { return sheet };
+        let cell = |cost: &Option<Cost>| {
+            let text = cost.as_ref().map_or_else(|| "–".into(), |cost| say::cost(lang, cost));
+            Item { text, ..Item::default() }
+        };
+        let line = |(candidate, costs): &(Candidate, Vec<_>)| Line {
+            head: head(lang, candidate),
+            cells: costs.iter().map(cell).collect(),
+        };
+        let heads = costs.columns.iter().map(|column| column.title.say(lang).to_owned());
+        sheet
+            .with(Block::Heading(costs.title.say(lang).to_owned()))
+            .saying(Tone::Quiet, costs.gloss.say(lang))
+            .with(Block::Table(heads.collect(), self.costs.iter().map(line).collect()))
+    }
+}
+
+fn head(lang: Lang, candidate: &Candidate) -> Item {
+    let (text, note) = say::candidate(lang, candidate);
+    Item { text, note, ..Item::default() }
 }
 
 /// Returns a fate's glyph and its meaning. `fate` is `None` if the fault does not apply to the protocol.
@@ -98,11 +132,21 @@ fn script(candidate: &Candidate, trial: &Trial, ending: &Ending) -> String {
 
 impl Job for GlyphTable {
     fn work(&mut self) -> bool {
-        self.0.work()
+        if let Some(candidate) = self.left.next() {
+            let endings =
+                self.arena.trials.all.iter().map(|trial| candidate.put_to(trial)).collect();
+            let columns = self.arena.trials.costs.iter().flat_map(|costs| costs.columns);
+            let costs =
+                |it: &Candidate| columns.clone().map(|column| it.cost(column.measure)).collect();
+            self.costs
+                .extend(comparable(&candidate).into_iter().map(|it| (it.clone(), costs(&it))));
+            self.rows.push(CandidateRow { candidate, endings });
+        }
+        self.left.len() == 0
     }
 
     fn sheet(&self, lang: Lang, _: &Working) -> Sheet {
-        let (arena, mut footnotes) = (self.0.arena, Footnotes::default());
+        let (arena, mut footnotes) = (self.arena, Footnotes::default());
         let fates = [Some(Fate::Good), Some(Fate::Broken), Some(Fate::Stuck), None];
         let settings =
             if arena.trials.hides == Some("fencing") { WITH_FENCING } else { RECOMMENDED };
@@ -116,6 +160,6 @@ impl Job for GlyphTable {
             arena.trials.all.iter().map(|trial| crate::designs::column_head(lang, trial.title));
         sheet = sheet.with(Block::Table(heads.collect(), lines));
         sheet = footnotes.add_to(sheet, lang).saying(Tone::Quiet, arena.trials.gloss.say(lang));
-        self.0.add_costs(sheet, lang)
+        self.add_costs(sheet, lang)
     }
 }
