@@ -1,7 +1,9 @@
 //! SQL with a `never` query: the rule adds a check, has to be put to the test, and may need no race.
 
+use std::process::Output;
+
 use super::sql::{MYSQL, cells, verdicts, with_file};
-use crate::common::command::{json, run_script, stdout};
+use crate::common::command::{json, run_script, run_with_input, stdout};
 
 const LOST_UPDATE: &str = include_str!("../data/sql/defaults/lost-update.sql");
 const LOGS_AN_ATTEMPT: &str = include_str!("../data/sql/defaults/right-logs-an-attempt.sql");
@@ -13,6 +15,10 @@ const POSTGRES: [&str; 3] = ["--set=engine=postgres", "--set=isolation=repeatabl
 
 fn in_postgres(name: &str, sql: &str) -> String {
     verdicts(&with_file("explore", name, sql, &POSTGRES)).remove(0)
+}
+
+fn search_from(script: &str) -> Output {
+    run_with_input(&["explore", "--from", "-", "--faults=0", "--json"], script.as_bytes())
 }
 
 fn first_line(command: &str, name: &str, sql: &str) -> String {
@@ -71,6 +77,7 @@ fn what_an_aborted_call_has_committed_must_not_be_lost() {
         set serial-check always
         at 0s submit payment 1
         at 0s submit payment 2
+        play 2 steps
         TURNS
         play until quiet
         program
@@ -104,7 +111,7 @@ fn a_rule_whose_columns_never_change_is_not_tested() {
     assert_eq!(cell["warnings"][0]["kind"], "untested_rule");
     assert_eq!(with_file("why", "rules-idle.sql", IDLE_UPDATE, &[]).status.code(), Some(2));
     let script = cell["script"].as_str().unwrap();
-    let searched = with_file("explore", "rules-idle.script", script, &["--json", "--faults=0"]);
+    let searched = search_from(script);
     assert_eq!(json(&searched)["verdict"], "not_tested");
 }
 
@@ -152,7 +159,7 @@ fn calls_that_break_a_rule_one_after_another_need_no_race() {
             );
         }
         let script = format!("run wallet/sql\nprogram\n{sql}");
-        assert!(first_line("explore", "rules-serial.script", &script).contains(order));
+        assert!(json(&search_from(&script))["summary"].as_str().unwrap().contains(order));
     }
 }
 
