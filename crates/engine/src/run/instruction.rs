@@ -23,7 +23,9 @@ impl Instruction {
             Instruction::Do(action) => Ok(*action),
             Instruction::Fire { node, timer } => {
                 let view = world.node(*node).ok_or(Refusal::NoSuchNode(*node))?;
-                let found = view.timers.into_iter().find(|view| view.name == *timer);
+                // Scripts are read in lower case, but a program's keys need not be.
+                let alike = view.timers.iter().filter(|view| view.name.eq_ignore_ascii_case(timer));
+                let found = alike.min_by_key(|view| view.name != *timer);
                 found.map(|view| view.fire).ok_or(Refusal::NoSuchTimer(*node))
             }
         }

@@ -424,11 +424,15 @@ impl Timeline {
     }
 
     /// Returns a step's action as an instruction, which identifies a timer by name instead of by number.
+    /// The number stays if a script could not spell the name, which may contain any key of a program.
     pub(crate) fn instruction(&self, step: usize, entry: &Entry) -> Instruction {
         // Rebuilding a record is expensive, so do it only for a timer.
         let fired = || self.record(step)?.fired.clone();
         match entry.step.action {
-            Action::Fire { node, .. } if let Some(timer) = fired() => {
+            Action::Fire { node, .. }
+                if let Some(timer) = fired()
+                    && !timer.name.contains(['"', '`', '#', ',', ';', '=']) =>
+            {
                 Instruction::Fire { node, timer: timer.name }
             }
             action => Instruction::Do(action),

@@ -233,7 +233,7 @@ pub(super) fn rule_of(timeline: &Timeline, step: u32) -> Option<usize> {
         Instruction::Do(action) => *action == entry.step.action,
         Instruction::Fire { node, timer } => {
             record.node == Some(*node)
-                && record.fired.as_ref().is_some_and(|fired| fired.name == *timer)
+                && record.fired.as_ref().is_some_and(|fired| fired.name.eq_ignore_ascii_case(timer))
         }
     };
     timeline
