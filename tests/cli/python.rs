@@ -32,7 +32,8 @@ fn a_pass_says_what_was_tried_and_leaves_the_counts_to_json() {
          Tried: crash, pause, cut, drop, duplicate, delay.\n\
          Partly tried: errors, outages, declines, forgotten keys, three orders.\n\
          Line 8 never ran.\n\
-         This is no proof. Not tried: more faults, delays that outlast a key, connections refused at once, many orders, rare numbers or dates.\n"
+         This is no proof. Not tried: more faults, delays that outlast a key, connections refused at once, many orders, rare numbers or dates.\n\
+         Amounts are not judged.\n"
     );
     let report = json(&run(&["explore", &file, "--json"]));
     assert_eq!(
@@ -73,6 +74,17 @@ fn a_forgotten_key_is_blamed_on_a_lease_only_if_the_retry_waited_for_one() {
             "{advice}"
         );
     }
+}
+
+#[test]
+#[ignore = "thorough"]
+fn a_charge_of_one_cent_passes_and_is_told_that_amounts_are_not_judged() {
+    let output = run(&["explore", &format!("{WORKERS}/untried/one-cent.py")]);
+    assert!(
+        output.status.success() && stdout(&output).contains("Amounts are not judged."),
+        "{}",
+        said(&output)
+    );
 }
 
 #[test]

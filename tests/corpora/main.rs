@@ -80,7 +80,7 @@ fn judge(file: &str, flags: &[&str]) {
             answer.starts_with("No double charge found") && answer.contains("no proof"),
             "{answer}"
         );
-        assert!(answer.split_whitespace().count() < 84 && !answer.contains("safe"), "{answer}");
+        assert!(answer.split_whitespace().count() < 88 && !answer.contains("safe"), "{answer}");
     } else if right == 1 {
         let again = run_script(&[], &output.stdout);
         assert_eq!(again.status.code(), Some(1), "{}", said(&again));

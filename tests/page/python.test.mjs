@@ -46,7 +46,7 @@ test("a program that passes is told what was tried and what was not, and never t
   await button(page, "Find a way to break it").click();
   await page.locator(".lab").getByText("No double charge found").first().waitFor();
   const answer = await page.locator(".lab").innerText();
-  assert.match(answer, /Tried: crash.*\s+Partly tried: .*forgotten keys.*\s+Line 8 never ran\.\s+This is no proof\. .*delays that outlast a key/);
+  assert.match(answer, /Tried: crash.*\s+Partly tried: .*forgotten keys.*\s+Line 8 never ran\.\s+This is no proof\. .*delays that outlast a key.*\s+Amounts are not judged\./);
   assert.doesNotMatch(answer, /safe/i);
   await close();
 });

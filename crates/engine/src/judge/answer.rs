@@ -27,6 +27,9 @@ const NO_PROOF: Text = Text::new(
     "这不是证明。未尝试：更多故障、{}连接立即被拒绝、大量订单、少见的数字或日期。",
 );
 
+/// The note that the bank takes any positive amount for the whole price.
+pub const AMOUNTS: Text = Text::new("Amounts are not judged.", "不检查金额是否正确。");
+
 /// The phrase for faults that defeat any idempotency key. They are tried only if the user lets the bank forget keys.
 const OUTLASTING: Text = Text::new("delays that outlast a key, ", "超过幂等键有效期的延迟、");
 
@@ -142,6 +145,7 @@ impl Judge {
         lines.extend(assumptions.iter().map(|assumption| assumption.say(lang).to_owned()));
         let forgets = self.survey.from.setup().settings.choice_of(&KEY_LIFE) == "one-day";
         lines.push(fill(NO_PROOF.say(lang), &[if forgets { "" } else { OUTLASTING.say(lang) }]));
+        lines.push(AMOUNTS.say(lang).to_owned());
         lines
     }
 

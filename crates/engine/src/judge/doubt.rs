@@ -17,7 +17,7 @@ pub(super) struct SuspectedFlaw {
 /// fewer, some other pair of orders is likely to share a key.
 const ENOUGH_LETTERS: usize = 12;
 
-const SHORT_KEY: Text = Text::new(
+pub const SHORT_KEY: Text = Text::new(
     "this key keeps too little of the order’s number, so two orders may get the same one. Put the whole number into it, or at \
      least 16 digits of its hash",
     "这个幂等键保留的订单号信息太少，两个订单可能得到相同的键。请带上完整的订单号，或至少 16 位哈希",
@@ -45,7 +45,7 @@ pub(super) fn find(program: &Program, coverage: &Coverage) -> Option<SuspectedFl
 }
 
 /// Finds the line that gives one of `FAR_ORDERS` nearly the same idempotency key as the first order.
-fn short_key(coverage: &Coverage) -> Option<u32> {
+pub fn short_key(coverage: &Coverage) -> Option<u32> {
     let (first, far) =
         (coverage.keys.first()?, coverage.keys.iter().find(|key| FAR_ORDERS.contains(&key.order))?);
     let names_order = far.text.contains(&far.order.to_string())

@@ -38,6 +38,8 @@ use doubt::SuspectedFlaw;
 #[doc(hidden)]
 pub use advice::WorkerFlaw;
 pub use advice::{advice, cannot_tell};
+pub use answer::AMOUNTS;
+pub use doubt::{SHORT_KEY, short_key};
 
 /// A wrapper around a search plan that adds searches for a Python program. Any other plan runs unchanged.
 pub struct Judge {

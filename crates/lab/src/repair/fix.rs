@@ -4,10 +4,12 @@
 //! one key for all orders. So other requests are played first, one at a time.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use faultline_engine::catalog::{self, Setup};
 use faultline_engine::explain::why::why;
 use faultline_engine::fix::{Grade, Ruling, Trial, one_by_one, paid, same_run};
+use faultline_engine::judge::{AMOUNTS, SHORT_KEY, short_key};
 use faultline_engine::own_code::program::{
     Raised, cannot_begin_in, exception, gap, with_clock_for,
 };
@@ -18,6 +20,7 @@ use faultline_engine::{Script, Timeline};
 use faultline_kernel::{Action, NodeId};
 use faultline_pictures::explanation::Explanation;
 use faultline_protocols::ledger::{Law, Settlement};
+use faultline_protocols::program::settings::{FAR_ORDERS, ORDERS, SECOND_ORDER};
 use faultline_protocols::program::{Language, Program};
 use faultline_protocols::wallet;
 
@@ -34,6 +37,15 @@ const NEVER: &str = "-- never:";
 /// The calls of the first check in SQL. The last takes exactly what is left.
 const WITHDRAWALS: &str =
     "-- run: withdraw(2, 70)\n-- run: withdraw(1, 31)\n-- run: withdraw(3, 30)\n";
+
+/// The orders that follow order 42 in the first check, besides `FAR_ORDERS`. They have its digits, or equal it modulo a
+/// small number, a power of two or ten, or a favourite prime.
+#[rustfmt::skip]
+const SECOND_ORDERS: [u32; 12] = [
+    43, 420, 4_242, 42 + (1 << 31), 42 + 1_000_000_000, 42 + 9 * 11 * 13 * 17 * 19 * 23 * 29,
+    42 + 31 * 97 * 101 * 997, 42 + 1_009 * 10_007, 42 + 251 * 65_521, 42 + 1_000_003, 42 + 1_000_000_007,
+    42 + 2_147_483_647,
+];
 
 const PASSES: Text = Text::new("Every check passes.", "全部检查通过。");
 const DEADLOCK: Text =
@@ -56,8 +68,8 @@ const DUE_WITHDRAWALS: Text = Text::new(
     "依次提现 70、31 和 30 时，第一笔和第三笔必须提交，第二笔必须回滚。",
 );
 const DUE_ORDERS: Text = Text::new(
-    "Of two orders in turn, each must be charged once and reported as paid, so they cannot share a key.",
-    "依次支付两个订单时，每个订单都必须扣款一次，并答复“已支付”，所以不能共用一个键。",
+    "Of the orders 42 and {} in turn, each must be charged once and reported as paid, so they cannot share a key.",
+    "依次支付订单 42 和 {} 时，每个订单都必须扣款一次，并答复“已支付”，所以不能共用一个键。",
 );
 const OWN_TEST: Text = Text::new(
     "The level adds its own calls and rules. Remove your “run” and “never” sections.",
@@ -125,9 +137,7 @@ impl FixChecks {
             with(&format!("{program}\n\n{test}"))
         } else {
             let setup = with(&format!("{program}\n"));
-            let mut two_orders = setup.clone();
-            two_orders.settings.set("orders", "2").ok()?;
-            self.check_orders(&two_orders);
+            self.check_keys(&setup)?;
             setup
         };
         if self.report.grade.is_none() {
@@ -153,8 +163,29 @@ impl FixChecks {
                     self.report.sentence = translations(KEEP_NAMES);
                 }
             }
-            None => self.expect(&run, &[true, false, true], DUE_WITHDRAWALS),
+            None => self.expect(&run, &[true, false, true], &translations(DUE_WITHDRAWALS)),
         }
+    }
+
+    /// Pays pairs of orders that a shortened key confuses. A key that tells them apart may still be too short.
+    fn check_keys(&mut self, setup: &Setup) -> Option<()> {
+        let program = Program::anew(setup.settings.program()?.text());
+        let mut pair = setup.clone();
+        pair.settings.bring(Arc::clone(&program));
+        pair.settings.set(ORDERS.name, "2").ok()?;
+        for (nth, second) in SECOND_ORDERS.iter().chain(&FAR_ORDERS).enumerate() {
+            pair.settings.set(SECOND_ORDER.name, &second.to_string()).ok()?;
+            self.check_orders(&pair);
+            if self.report.grade.is_some() {
+                self.report.needs_corrected_check = nth > 0;
+                return Some(());
+            }
+        }
+        if let Some(line) = short_key(&program.coverage()) {
+            self.end_at(line, Grade::Undecided, translations(SHORT_KEY));
+            self.report.needs_corrected_check = true;
+        }
+        Some(())
     }
 
     fn check_orders(&mut self, setup: &Setup) {
@@ -168,7 +199,8 @@ impl FixChecks {
                 None => self.end_with_error(Grade::Undecided, &gap),
             };
         }
-        self.expect(&run, &[true, true], DUE_ORDERS);
+        let second = setup.settings.count_of(&SECOND_ORDER).to_string();
+        self.expect(&run, &[true, true], &both(|lang| fill(DUE_ORDERS.say(lang), &[&second])));
         // An exception after the damage, or beside a worker that never ends, is only a consequence.
         if self.report.grade.is_some()
             && self.report.law.is_none()
@@ -180,7 +212,7 @@ impl FixChecks {
     }
 
     /// Fails the first check unless `run` breaks no law, pays the requests that are `due`, and declines the others.
-    fn expect(&mut self, run: &Timeline, due: &[bool], rule: Text) {
+    fn expect(&mut self, run: &Timeline, due: &[bool], rule: &Translations) {
         let answers = run.world().books().payments.into_iter().map(|payment| payment.settlement);
         let answer =
             |is_due: &bool| if *is_due { Settlement::Acknowledged } else { Settlement::Declined };
@@ -200,11 +232,11 @@ impl FixChecks {
             let told: Vec<_> =
                 is_paid.iter().map(|is_paid| outcomes[usize::from(*is_paid)].say(lang)).collect();
             if is_paid == due || told.is_empty() {
-                rule.say(lang).to_owned()
+                rule[lang as usize].clone()
             } else {
                 fill(
                     ACTUAL.say(lang),
-                    &[rule.say(lang), &told.join(Text::new(", ", "、").say(lang))],
+                    &[&rule[lang as usize], &told.join(Text::new(", ", "、").say(lang))],
                 )
             }
         });
@@ -217,6 +249,11 @@ impl FixChecks {
             self.end(Grade::Holds, translations(PASSES));
             self.report.passed = CHECKS.len() as u32;
             self.report.notes = vec![say(words::bounds)];
+            // Only a charge over HTTP has an amount.
+            let program = run.setup().settings.program_in(Language::Python);
+            if program.is_some_and(|program| program.may_use_http()) {
+                self.report.notes.push(translations(AMOUNTS));
+            }
             if run.index().events().iter().any(|(_, event)| *event.verb == wallet::event::DEADLOCKS)
             {
                 self.end(Grade::Holds, translations(DEADLOCK));

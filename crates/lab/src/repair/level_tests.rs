@@ -175,6 +175,24 @@ fn a_worker_must_charge_each_order_and_an_error_names_its_line() {
 
 #[test]
 #[ignore = "thorough"]
+fn a_worker_may_not_give_two_orders_one_key() {
+    let hash =
+        |text: &str, digits: u8| format!("sha256(str({text}).encode()).hexdigest()[:{digits}]");
+    for (key, grade, words) in [
+        ("order % 100".into(), Grade::Broken, "orders 42 and 4242"),
+        ("str(order)[:2]".into(), Grade::Broken, "orders 42 and 420"),
+        (hash("order % 997", 64), Grade::Broken, "cannot share a key"),
+        (hash("order", 6), Grade::Undecided, "Line 12: this key keeps too little"),
+    ] {
+        let import = ("import bank", "import bank\nfrom hashlib import sha256");
+        let report = edited("expired-lock", &[import, ("uuid4())", &format!("{key})"))]);
+        assert_stops(&report, "One at a time", words);
+        assert_eq!((report.grade, report.needs_corrected_check), (Some(grade), true), "{key}");
+    }
+}
+
+#[test]
+#[ignore = "thorough"]
 fn half_repairs_are_broken() {
     let commits = "        north.commit(id)\n        south.commit(id)\n        return True\n";
     let wrong: [(&str, Edits); _] = [
