@@ -95,7 +95,7 @@ enum Command {
     Trials(trials::TrialsArgs),
     /// Check whether a history of operations is linearizable
     Linearizable(linearizable::LinearizableArgs),
-    /// Print all that a script from `explore --python` has recorded, to check it for secrets
+    /// Print all that a script from `explore --python` has recorded
     Recording {
         /// Script file, or `-` for standard input
         script: String,

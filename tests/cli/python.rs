@@ -168,6 +168,21 @@ fn a_module_that_is_not_simulated_is_refused_at_its_first_use() {
 }
 
 #[test]
+fn a_script_can_let_any_key_expire() {
+    for key in ["LOCK", "锁 a=b"] {
+        let program = format!(
+            "import bank, redis\n\ndef pay(order):\n    \
+             if not redis.Redis(socket_timeout=None).set('{key}', 1, nx=True, ex=30):\n        \
+             return False\n    bank.charge(order)\n"
+        );
+        let file = saved("any-key.py", program);
+        let found = run(&["explore", &file, "--asynchronous", "--law", "an_order_is_charged_once"]);
+        let played = run_script(&[], &found.stdout);
+        assert_eq!(played.status.code(), Some(1), "{}", said(&played));
+    }
+}
+
+#[test]
 fn a_gateway_waits_for_a_worker_that_polls_for_another_order() {
     let file = format!("{WORKERS}/judged/throttle-of-half-a-minute.py");
     let program = fs::read_to_string(file).expect("a program").replace("ex=30", "ex=60");
@@ -262,18 +277,61 @@ fn what_cpython_finds_plays_and_is_explained_without_it() {
     );
 }
 
+/// Explores a program of `secrets/`, and checks that its script plays alike, and holds no secret of `settings.py`.
+/// Returns the script and its recording.
+fn shared(name: &str, flags: &[&str], code: i32) -> (String, String) {
+    let file = format!("{WORKERS}/secrets/{name}.py");
+    let found = run(&[&["explore", &file, "--python", &real_python()], flags].concat());
+    assert_eq!(found.status.code(), Some(code), "{}", said(&found));
+    let played = run_script(&[], &found.stdout);
+    assert_eq!(played.status.code(), Some(code), "{}", said(&played));
+    assert!(!said(&played).contains("not in the recording"), "{}", said(&played));
+    let (script, recording) =
+        (stdout(&found), stdout(&run_with_input(&["recording", "-"], &found.stdout)));
+    for text in [&script, &recording] {
+        assert!(!text.to_lowercase().contains("madeup"), "{text}");
+    }
+    (script, recording)
+}
+
 #[test]
 #[ignore = "thorough: needs Python"]
-fn a_shared_script_has_no_local_variable_and_says_how_to_read_its_recording() {
-    saved("conf.py", "TOKEN = 'sk_live_4242'\n");
-    let program = "import conf, requests\n\ndef pay(order):\n    token = conf.TOKEN\n    \
-        requests.post('http://bank/charges', json={'order': order}, headers={'Authorization': token}, timeout=5)\n";
-    let found = run(&["explore", &saved("token.py", program), "--python", &real_python()]);
-    assert!(stdout(&found).contains(": faultline recording SCRIPT\n"), "{}", said(&found));
-    assert_eq!(run_script(&[], &found.stdout).status.code(), Some(1));
-    let recording = stdout(&run_with_input(&["recording", "-"], &found.stdout));
-    assert!(recording.contains(r#""http://bank/charges", b"{\"order\": 42}""#), "{recording}");
-    assert!(!(stdout(&found) + &recording).contains("sk_live"));
+fn a_shared_script_has_its_source_and_placeholders_for_secrets() {
+    let (script, recording) = shared("query-and-body", &[], 1);
+    assert!(script.contains("## This script includes the program's source.\n"), "{script}");
+    let request = r#""https://bank.example/charges?api_key={$1}", b"{\"order\": 42, \"amount\": 100, \"client_secret\": \"{$2}\"}""#;
+    assert!(recording.contains(request), "{recording}");
+}
+
+#[test]
+#[ignore = "thorough: needs Python"]
+fn no_secret_in_a_request_a_command_or_a_result_is_shared() {
+    let (script, _) = shared("everywhere", &[], 1);
+    assert!(script.contains("charges again with another idempotency key"), "{script}");
+}
+
+#[test]
+#[ignore = "thorough: needs Python"]
+fn the_answer_above_a_script_quotes_no_secret() {
+    let (script, _) = shared("in-an-error", &[], 1);
+    assert!(script.contains("raises PermissionError: {$"), "{script}");
+    let (script, _) = shared("in-a-gap", &[], 2);
+    assert!(script.contains("writing to the file “{$1}” is not simulated"), "{script}");
+}
+
+#[test]
+#[ignore = "thorough: needs Python"]
+fn a_script_names_the_expiry_of_a_key_by_its_placeholder() {
+    let (script, _) =
+        shared("in-a-lock", &["--asynchronous", "--law", "an_order_is_charged_once"], 1);
+    assert!(script.contains("fire redis expiry-lock:{$1}:42"), "{script}");
+}
+
+#[test]
+#[ignore = "thorough: needs Python"]
+fn a_value_that_lua_takes_apart_stays_and_the_others_do_not() {
+    let (_, recording) = shared("read-by-lua", &[], 1);
+    assert!(recording.contains("\"live-mode\""), "{recording}");
 }
 
 #[test]

@@ -29,7 +29,7 @@ use faultline_protocols::ledger::Law;
 use faultline_protocols::settings::SHORTEST_SLEEP;
 
 use super::progress::ProgressLine;
-use super::real_python::PythonOption;
+use super::real_python::{PythonOption, recorded};
 use super::source::{Source, is_program, is_sql, names_set, set_all};
 use super::{counted, guess, interrupt};
 pub(super) use grid::{cells_until_broken, outcome_of, verdict_of};
@@ -387,6 +387,8 @@ fn survey(survey: SearchPlan) -> Judge {
     }
     line.end();
     judge.stop();
+    // The answer is printed as a part of the script, so it quotes the run with placeholders.
+    judge.replace_shown_run(|script| Some(recorded(script)?.run));
     judge
 }
 

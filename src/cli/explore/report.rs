@@ -171,7 +171,8 @@ pub(super) fn script(
     let script = found.small_script_within(from, found.laws[0], title, deadline);
     let script =
         script.map_err(|why| format!("the run that was found cannot be replayed: {why:?}"));
-    Ok(recorded(script?).to_string())
+    let script = script?;
+    Ok(recorded(&script).map_or(script, |take| take.script).to_string())
 }
 
 fn script_of(Finding { part, deadline, .. }: &Finding, found: &Found) -> Result<String, String> {

@@ -27,12 +27,12 @@ use faultline_protocols::ledger::Law;
 use faultline_protocols::program::settings::ORDERS;
 use faultline_protocols::program::{Coverage, Language, Program};
 
-use crate::Timeline;
 use crate::explore::{
     Answer, Bounds, Faults, Finding, Found, Outcome, PlannedSearch, Purpose, Question, SearchPlan,
     Way, at_the_start,
 };
 use crate::own_code::program::{Raised, gap, with_clock_for};
+use crate::{Script, Timeline};
 use doubt::SuspectedFlaw;
 
 #[doc(hidden)]
@@ -57,6 +57,7 @@ pub struct Judge {
 struct FailingRun {
     /// The position of its finding in the survey.
     finding: usize,
+    script: Script,
     run: Timeline,
     /// The first thing in the run that is not simulated.
     gap: Option<Raised>,
@@ -92,6 +93,18 @@ impl Judge {
     pub fn stop(&mut self) {
         if let Some(finding) = self.survey.interrupt() {
             self.add(finding);
+        }
+    }
+
+    /// Replaces the run whose errors the answer quotes, if `play` makes another one of its script.
+    pub fn replace_shown_run(&mut self, play: impl FnOnce(&Script) -> Option<Timeline>) {
+        let breach = self.survey.breaches().next().map(|(finding, _)| finding);
+        let shown = breach.or(self.gap().map(|(finding, _)| finding));
+        let shown = shown.and_then(|finding| Some(self.case_of(finding)?.finding));
+        if let Some(case) = self.cases.iter_mut().find(|case| Some(case.finding) == shown)
+            && let Some(run) = play(&case.script)
+        {
+            (case.gap, case.run) = (gap(&run), run);
         }
     }
 
@@ -196,7 +209,7 @@ impl Judge {
         {
             doubt = exaggeration::doubt_draws(&script, found.laws[0]);
         }
-        Some(FailingRun { finding: self.survey.findings.len(), run, gap, doubt })
+        Some(FailingRun { finding: self.survey.findings.len(), script, run, gap, doubt })
     }
 
     /// Restarts the searches with a clock if the program tried to read the time of day in runs that had none.

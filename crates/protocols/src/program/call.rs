@@ -193,7 +193,7 @@ fn starts(items: &[Data]) -> Result<Vec<(Channel, Start)>, String> {
     Ok(starts)
 }
 
-fn start(name: &str, arguments: &[Data]) -> Result<Start, String> {
+pub(super) fn start(name: &str, arguments: &[Data]) -> Result<Start, String> {
     let bank = |order, token, charge| {
         let (order, token) = (Order::Number(order_of(order)?), token_of(token)?);
         Ok(Start::Bank(BankRequest { order, token, charge, api: Api::Module, host: String::new() }))

@@ -13,7 +13,7 @@ const CHARGES: &[&str] = &["charge", "charges", "pay", "payment", "payments", "p
 const ORDERS: &[&str] = &["order", "orders"];
 
 /// Words in the host or path of a service that moves no money.
-const BYSTANDERS: &[&str] = &[
+pub(super) const BYSTANDERS: &[&str] = &[
     "alert",
     "analytics",
     "audit",
@@ -35,15 +35,16 @@ const KEY_FIELDS: &[&str] = &["idempotencykey", "outtradeno"];
 const ORDER_FIELDS: &[&str] = &["order", "orderid", "orderno", "ordernumber"];
 const TOKENS: &[&str] = &["fencingtoken", "xfencingtoken", "fence"];
 
+/// The beginning of a placeholder in a recording, such as `{$1}`.
+pub(super) const PLACEHOLDER: &str = "{$";
+
 /// Names with their values, from a query, a form, JSON or headers.
 #[derive(Default)]
 struct Fields(Vec<(String, String)>);
 
 impl Fields {
-    /// Adds a field under its normalised name: `metadata[order_id]` becomes `orderid`.
     fn add(&mut self, name: &str, value: &str) {
-        let name = name.trim_end_matches(']').rsplit('[').next().unwrap_or_default();
-        self.0.push((plain(name), value.trim().into()));
+        self.0.push((field_name(name), value.trim().into()));
     }
 
     fn add_form(&mut self, form: &[u8]) {
@@ -66,7 +67,12 @@ impl Fields {
     }
 }
 
-fn plain(name: &str) -> String {
+/// Normalises a field's name: `metadata[order_id]` becomes `orderid`.
+fn field_name(name: &str) -> String {
+    plain(name.trim_end_matches(']').rsplit('[').next().unwrap_or_default())
+}
+
+pub(super) fn plain(name: &str) -> String {
     name.chars().filter(|c| !matches!(c, '-' | '_')).map(|c| c.to_ascii_lowercase()).collect()
 }
 
@@ -76,6 +82,37 @@ pub(super) fn reads_header(name: &str) -> bool {
     [KEY_HEADERS, TOKENS, &["contenttype", "contentencoding"]].concat().contains(&&*plain(name))
 }
 
+/// Tells whether [`route`] looks for `word`, as a part of a path, a field's name or a field's value.
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) fn is_bank_word(word: &str) -> bool {
+    let others = &["amount", "confirm", "capture", "capturemethod", "true", "false", "manual"];
+    [CHARGES, ORDERS, KEY_FIELDS, ORDER_FIELDS, TOKENS, others].concat().contains(&&*plain(word))
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) fn is_order_field(name: &str) -> bool {
+    ORDER_FIELDS.contains(&&*field_name(name))
+}
+
+pub(super) struct Url<'u> {
+    /// The host and the path, as written.
+    address: &'u str,
+    /// The host in lower case, without a usual port.
+    pub host: String,
+    pub path: &'u str,
+    pub query: &'u str,
+}
+
+impl Url<'_> {
+    pub(super) fn of(url: &str) -> Url<'_> {
+        let address = url.split_once("://").map_or(url, |(_, rest)| rest);
+        let (address, query) = address.split_once('?').unwrap_or((address, ""));
+        let (host, path) = address.split_once('/').unwrap_or((address, ""));
+        let host = host.trim_end_matches(":443").trim_end_matches(":80").to_ascii_lowercase();
+        Url { address, host, path, query }
+    }
+}
+
 /// Decides where a request goes, or says why that is not simulated.
 pub(super) fn route(
     method: &str,
@@ -83,11 +120,9 @@ pub(super) fn route(
     headers: Vec<(String, String)>,
     body: &[u8],
 ) -> Result<Start, String> {
-    let address = url.split_once("://").map_or(url, |(_, rest)| rest);
-    let (address, query) = address.split_once('?').unwrap_or((address, ""));
-    let (host, path) = address.split_once('/').unwrap_or((address, ""));
-    let host = host.trim_end_matches(":443").trim_end_matches(":80").to_ascii_lowercase();
-    let path: Vec<String> = path.split('/').filter(|it| !it.is_empty()).map(plain).collect();
+    let Url { address, host, path, query } = Url::of(url);
+    let written: Vec<&str> = path.split('/').filter(|segment| !segment.is_empty()).collect();
+    let path: Vec<String> = written.iter().copied().map(plain).collect();
     let (mut head, mut fields) = (Fields::default(), Fields::default());
     headers.iter().for_each(|(name, value)| head.add(name, value));
     fields.add_form(query.as_bytes());
@@ -123,10 +158,13 @@ pub(super) fn route(
     let may_charge = path.last().is_some_and(|it| it.contains("charge") || it.contains("pay"));
     let is_notice = has_bystander && !may_charge;
     let noun = path.iter().rposition(|it| is_among(ORDERS, it) || is_among(CHARGES, it));
-    let after_noun = |names| path.windows(2).find(|it| is_among(names, &it[0])).map(|it| &*it[1]);
+    let after_noun = |names| {
+        written.windows(2).find(|pair| is_among(names, &plain(pair[0]))).map(|pair| pair[1])
+    };
     let mut api = if is_stripe { Api::Stripe } else { Api::Http };
-    let mut order =
-        fields.get(ORDER_FIELDS).or(after_noun(ORDERS).filter(|it| !CHARGES.contains(it)));
+    let mut order = fields
+        .get(ORDER_FIELDS)
+        .or(after_noun(ORDERS).filter(|name| !is_among(CHARGES, &plain(name))));
     let charge = match method {
         "POST" | "PUT" if is_notice && !is_stripe => return Ok(Start::Elsewhere(200)),
         "POST" if charges && !has_bystander => {
@@ -174,8 +212,13 @@ pub(super) fn route(
 }
 
 /// Parses an order's name, such as `42`, `order-42`, `ORD00042` or `EU1-42`.
-fn order_in(name: &str) -> Result<Order, String> {
-    let numbers = name.split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty());
+pub(super) fn order_in(name: &str) -> Result<Order, String> {
+    // The number of a placeholder is no order's.
+    let mut parts = name.split(PLACEHOLDER);
+    let first = parts.next().into_iter();
+    let parts = first.chain(parts.map(|part| part.split_once('}').map_or(part, |(_, rest)| rest)));
+    let numbers = parts.flat_map(|part| part.split(|c: char| !c.is_ascii_digit()));
+    let numbers = numbers.filter(|digits| !digits.is_empty());
     match &numbers.map(|it| it.parse().ok().map(PaymentId)).collect::<Vec<_>>()[..] {
         [Some(only)] => Ok(Order::Number(*only)),
         [] | [None] => Err(format!("the bank knows orders by their number, and '{name}' has none")),
@@ -217,9 +260,11 @@ mod tests {
 
     #[test]
     fn a_name_with_several_numbers_must_have_that_of_the_current_order() {
-        let (order, _) = charge(post("http://bank/charges?order=EU1-00000042", &[], ""));
-        assert_eq!(order.at(PaymentId(42)), Ok(PaymentId(42)));
-        assert!(order.at(PaymentId(43)).is_err());
+        for url in ["http://bank/charges?order=EU1-00000042", "http://bank/orders/EU1-42/pay"] {
+            let (order, _) = charge(post(url, &[], ""));
+            assert_eq!(order.at(PaymentId(42)), Ok(PaymentId(42)));
+            assert!(order.at(PaymentId(43)).is_err());
+        }
     }
 
     #[test]

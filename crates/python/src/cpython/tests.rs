@@ -191,11 +191,11 @@ fn what_is_not_simulated_is_a_gap_that_cannot_be_caught() {
     let cases = [
         ("import psycopg2", "psycopg2 is not simulated"),
         ("sqlite3.connect(':memory:')", "sqlite3 is not simulated"),
-        ("open('/nonexistent/log', 'w')", "writing to the file /nonexistent/log"),
+        ("open('/nonexistent/log', 'w')", "writing to the file “/nonexistent/log”"),
         ("os.system('true')", "starting a process"),
         (
             "socket.create_connection(('cache', 11211)).send(b'get a')",
-            "the protocol spoken to cache:11211",
+            "the protocol spoken to “cache:11211”",
         ),
         ("bank.refund(order)", "bank.refund is not simulated"),
         ("bank.charge(order, key=object())", "the address of an object"),

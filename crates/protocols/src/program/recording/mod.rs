@@ -2,9 +2,19 @@
 //!
 //! The first line is `HEAD` with the versions. Lines that begin with `##` are for people. The others are JSON, deflated
 //! and in Base64: a hash of the source, and for each list of replies its hash and the [`Paused`] that it led to.
+//!
+//! Users share scripts, so a [`Recorder`] replaces what may be a secret with `placeholders`.
 
 #[cfg(not(target_arch = "wasm32"))]
+mod hide;
+#[cfg(not(target_arch = "wasm32"))]
+mod hide_http;
+#[cfg(not(target_arch = "wasm32"))]
+mod placeholders;
+#[cfg(not(target_arch = "wasm32"))]
 mod print;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
 #[cfg(not(target_arch = "wasm32"))]
 mod write;
 
@@ -13,6 +23,9 @@ use base64::engine::general_purpose::STANDARD_NO_PAD;
 use faultline_python::{Call, Data, Paused, Reply};
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use xxhash_rust::xxh3::xxh3_64;
+
+#[cfg(not(target_arch = "wasm32"))]
+pub use write::Recorder;
 
 const HEAD: &str = "\n# faultline: calls recorded with ";
 const MOST_BYTES: usize = 8 << 20;

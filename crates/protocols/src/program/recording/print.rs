@@ -1,4 +1,4 @@
-//! Prints a recording in plain text, so that a user can look for secrets before sharing it.
+//! Prints a recording in plain text.
 
 use faultline_python::{Data, Ending, Paused};
 
@@ -11,9 +11,8 @@ impl Recording {
     pub fn contents(text: &str) -> Result<Vec<String>, &'static str> {
         let mut contents = Vec::new();
         for packed in text.split(HEAD).skip(1) {
-            let (_, recording) = Recording::unpack(packed).ok_or(
-                "the recording is damaged or has text below it, and may still hold secrets",
-            )?;
+            let (_, recording) =
+                Recording::unpack(packed).ok_or("the recording is damaged or has text below it")?;
             for step in recording.steps.iter().map(|(_, paused)| step(paused)) {
                 if !contents.contains(&step) {
                     contents.push(step);

@@ -92,7 +92,10 @@ def call(name: str, *arguments: object, place: Place | None = None, ended: objec
 
 
 def gap(what: str, place: Place | None = None) -> NoReturn:
-    """Reports that something is not simulated. It raises nothing, so that no `except` or `finally` sees it."""
+    """Reports that something is not simulated. It raises nothing, so that no `except` or `finally` sees it.
+
+    Put a value of the program between “ and ”, so that a recording hides it.
+    """
     if not is_running:
         raise Refused(what)
     _report("gap", (what,), place or frames.here(), None, _trail)

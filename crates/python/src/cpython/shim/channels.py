@@ -137,4 +137,4 @@ def exchange(waiting_at: Place) -> None:
         else:
             _open[reply[0]]._deliver(reply[1:])
     except Exception as error:  # noqa: BLE001 - The program must not take it for an error of its own.
-        calls.gap(f"the reply {reply!r} does not fit the program's call ({error!r})", place)
+        calls.gap(f"a reply does not fit the program's call: “{reply!r}, {error!r}”", place)

@@ -63,11 +63,11 @@ def _check_open(file: Any, flags: int) -> None:
     if isinstance(file, int) or (path := os.fsdecode(file)) == os.devnull:
         return
     if flags & _WRITING:
-        calls.gap(f"writing to the file {path} is not simulated")
+        calls.gap(f"writing to the file “{path}” is not simulated")
     if path.endswith(".env") or os.path.basename(path).startswith(".env."):
-        calls.gap(f"{path} is not read, as it may hold real keys")
+        calls.gap(f"“{path}” is not read, as it may hold real keys")
     if path.startswith(_OF_THIS_COMPUTER) and not frames.is_importing_library():
-        calls.gap(f"reading {path} is not simulated")
+        calls.gap(f"reading “{path}” is not simulated")
 
 
 def _refusing(what: str) -> Callable[..., None]:

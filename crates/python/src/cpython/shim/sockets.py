@@ -101,7 +101,7 @@ class Socket(tls.Session):
         return self._server
 
     def _refuse_protocol(self) -> None:
-        calls.gap(f"the protocol spoken to {self._address()} is not simulated; Redis and plain HTTP/1.1 are")
+        calls.gap(f"the protocol spoken to “{self._address()}” is not simulated; Redis and plain HTTP/1.1 are")
 
     def _check_usable(self) -> None:
         if self._is_closed and not self._files:

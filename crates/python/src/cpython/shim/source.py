@@ -62,7 +62,7 @@ def refuse_if_ours(error: BaseException | None) -> None:
         code = entry.tb_frame.f_code
         is_meant = dis.opname[code.co_code[entry.tb_lasti]] == "RAISE_VARARGS" and type(error) is not AssertionError
         if code.co_filename.startswith("<faultline") and not is_meant:
-            calls.gap(f"this use of a library is not simulated ({error!r})", Place(line_of(error)))
+            calls.gap(f"this use of a library is not simulated: “{error!r}”", Place(line_of(error)))
 
 
 def innermost(error: BaseException) -> TracebackType | None:

@@ -68,7 +68,7 @@ class Worker:
             try:
                 return self._loop.run_until_complete(future)
             except BaseException as error:  # noqa: BLE001
-                calls.gap(f"stopping the event loop is not simulated ({error!r})", Place(source.line_of(error)))
+                calls.gap(f"stopping the event loop is not simulated: “{error!r}”", Place(source.line_of(error)))
         orders: list[int] = []
         Orders.take = orders.append
         threads.wait(lambda: bool(orders))
