@@ -392,8 +392,7 @@ fn random_runs_find_a_script_or_nothing_but_never_a_proof() {
 #[test]
 #[ignore = "thorough"]
 fn a_loss_leads_the_answer_also_beside_a_known_mistake() {
-    let line =
-        "checkout/ask-and-reconcile --set expiry=3s --set answer=first --set customer=closes-tab";
+    let line = "checkout/webhooks --set paid-order=left-alone --set duplicates=unchecked";
     let (_, text) = said(line);
     assert!(
         text.lines().next().unwrap().contains("database") && text.contains("known mistake"),

@@ -87,7 +87,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (59_842, 65_782),
+        counts: (59_676, 65_641),
     },
     Case {
         title: "a 200 for an order that is not committed yet loses the payment",
@@ -168,7 +168,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (37_828, 41_920),
+        counts: (37_771, 41_884),
     },
     Case {
         title: "a shop that cannot be reached never learns of the payment",
@@ -186,6 +186,6 @@ pub const CASES: &[Case] = &[
         bounds: two_cuts,
         laws: SHIPPED,
         finds: Finds::Nothing,
-        counts: (786_111, 964_455),
+        counts: (785_998, 964_301),
     },
 ];

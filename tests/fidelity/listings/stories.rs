@@ -72,7 +72,8 @@ pub(crate) fn reconciliation_reports_what_it_cannot_match() {
     let story = "new_order(42); new_order(43)
         lines = [('42-1', 100), ('42-7', 100), ('43-2', 5), ('900-1', 100)]
         paid = [SimpleNamespace(trade=trade, amount=amount) for trade, amount in lines]
-        provider.statement = lambda: SimpleNamespace(paid=paid)
+        days_not_reconciled = lambda: ['yesterday']
+        provider.statement = lambda days: SimpleNamespace(paid=paid)
         reconcile(); print(parcels(), refunds, alarms)";
     let code = ["shop-a", "job"].map(|machine| code_of(machine, "run checkout/ask-and-reconcile"));
     assert_eq!(told(&code.concat(), story), ["1 [] ['42-7', '43-2', '900-1']"]);

@@ -113,6 +113,8 @@ pub(super) enum Step {
     Look,
     /// Deletes a handled notification from the inbox.
     Forget(Notification),
+    /// Waits for a morning on which a reconciliation that has failed can be made up.
+    CatchUp,
 }
 
 /// The step after a transaction.
@@ -364,6 +366,7 @@ impl Shop {
             | Step::SetId(_)
             | Step::Pack
             | Step::Finish
+            | Step::CatchUp
             | Step::Done
             | Step::Fail => return None,
         })

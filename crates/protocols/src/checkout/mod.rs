@@ -7,8 +7,8 @@
 //!
 //! # What is not modelled
 //! Signatures, amounts, a payment that fails after it has begun, a third payment, and a second order for one purchase.
-//! The job's times count from its own start. It asks the provider once and reads one statement, where a real one would
-//! repeat both.
+//! The job's times count from its own start. It asks the provider once, and reconciles only the day of the order, where
+//! a real one would repeat both.
 
 mod customer;
 mod database;

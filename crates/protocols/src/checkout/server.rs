@@ -25,6 +25,8 @@ const FINISHING: Span = Span::s(6);
 /// The wait before the job repeats a round that has failed.
 const REPEAT_AFTER: Span = Span::s(60);
 const MOST_REPEATS: u8 = 3;
+/// The wait between two attempts to catch up on a statement.
+const DAY: Span = Span::s(24 * 3600);
 
 pub(super) struct Server {
     pub(super) shop: Shop,
@@ -51,6 +53,7 @@ pub(super) enum Timer {
     ReplyTimeout,
     Finished,
     Round(Task),
+    NextMorning,
 }
 
 impl Timed for Timer {
@@ -69,6 +72,14 @@ impl Timed for Timer {
             Timer::Round(Task::Ask) => TimerWords::new("ask", title(Task::Ask), due),
             Timer::Round(Task::Expire) => TimerWords::new("expire", title(Task::Expire), due),
             Timer::Round(task) => TimerWords::new("reconcile", title(*task), due),
+            Timer::NextMorning => TimerWords::new(
+                "catch-up",
+                Text::new("next morning", "次日补对账"),
+                Text::new(
+                    "It is morning, and {it} still has a day to reconcile",
+                    "又到了早上，{it}还有一天的账没有对完",
+                ),
+            ),
         }
     }
 }
@@ -125,6 +136,7 @@ impl Actor for Server {
         message: &Message,
         cx: &mut Context,
     ) -> Rule {
+        let is_behind = memory.work.is_some_and(|work| work.step == Step::CatchUp);
         match (message.get(), connection::read(message)) {
             (Some(Http::Order), _) => rule!(self.take_on(memory, Task::Order, cx)),
             (Some(Http::Return), _) => rule!(self.take_on(memory, Task::Return, cx)),
@@ -140,6 +152,7 @@ impl Actor for Server {
             (_, Some((Some(ticket), Response::IsNew(is_new)))) if memory.calls.accept(ticket) => {
                 rule!(self.on_redis(memory, *is_new, cx))
             }
+            (_, Some((None, response))) if is_behind => rule!(self.catch_up(memory, response, cx)),
             _ if message.get::<Unread>().is_some() => rule!(self.take_on(memory, Task::Inbox, cx)),
             _ => Rule("ignore"),
         }
@@ -153,6 +166,7 @@ impl Actor for Server {
                 memory.planned -= 1;
                 rule!(self.take_on(memory, task, cx))
             }
+            Timer::NextMorning => rule!(ask_for_missed_statement(cx)),
         }
     }
 
@@ -268,6 +282,33 @@ impl Server {
         self.go_on(memory, Heard::Changed(is_new), cx);
     }
 
+    /// Makes the two reads of a missed reconciliation, and continues it once both are answered.
+    ///
+    /// The reads are safe to repeat, so they have no ticket and change no memory. A run in which the provider or the
+    /// database never answers therefore repeats its states, and has an end.
+    fn catch_up(&self, memory: &mut Memory, response: &Response, cx: &mut Context) {
+        let read = Work {
+            step: Step::Read(Locking::No),
+            trade: Trade::Paid,
+            ..self.shop.begin(Task::Reconcile)
+        };
+        match (response, self.shop.statement(read)) {
+            (Response::Payment(Trade::Paid, _), Some(statement)) => {
+                let query = Query { transaction: Transaction::None, statement };
+                connection::send(DATABASE, None, query, cx);
+            }
+            (Response::Sql(reply), _) => {
+                cx.cancel_timer(Timer::NextMorning);
+                memory.work = Some(read);
+                self.on_database(memory, reply, cx);
+            }
+            _ => {
+                cx.cancel_timer(Timer::NextMorning);
+                self.end(memory, true, cx);
+            }
+        }
+    }
+
     /// Takes the next step of the task.
     fn go_on(&self, memory: &mut Memory, heard: Heard, cx: &mut Context) {
         let Some(work) = memory.work else { return };
@@ -324,6 +365,12 @@ impl Server {
                 }
             }
             Task::Order | Task::Return | Task::Notification(_) | Task::Inbox => {}
+            // Reconciliation is the last resort, so the job never gives a day up.
+            Task::Reconcile if !is_done && memory.failures == MOST_REPEATS => {
+                memory.failures = 0;
+                memory.work = Some(Work { step: Step::CatchUp, ..self.shop.begin(task) });
+                return cx.set_timer(Timer::NextMorning, DAY);
+            }
             _ if is_done || memory.failures == MOST_REPEATS => memory.failures = 0,
             round => {
                 memory.failures += 1;
@@ -336,6 +383,11 @@ impl Server {
             self.take_on(memory, next, cx);
         }
     }
+}
+
+fn ask_for_missed_statement(cx: &mut Context) {
+    connection::send(PROVIDER, None, Api::Statement, cx);
+    cx.set_timer(Timer::NextMorning, DAY);
 }
 
 fn answer(attempt: Attempt, is_taken: bool, cx: &mut Context) {
