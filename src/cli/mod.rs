@@ -45,8 +45,8 @@ pub use linearizable::{Judged, LinearizabilityReport, OperationReport, Pairs};
 const EXIT_CODES: &str = "\
 Exit codes:
   0  every law holds, every expectation is met, and every fault of the script happened
-  1  a law is broken, an expectation is not met, the compared runs differ, or the history is not
-     linearizable
+  1  a law is broken, money is lost for good, an expectation is not met, the compared runs differ,
+     or the history is not linearizable
   2  the request is invalid or failed; a program needs something that is not simulated; or no law
      broke, but a fault of the script never happened or the race in the SQL was not tested
   3  a search gave up or was stopped before it had an answer, or random runs found nothing";

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::common::command::{json, run, run_script};
+use crate::common::command::{json, run, run_script, said, stdout};
 
 fn explore(arguments: &str) -> Value {
     json(&run(&["explore", "--json"].into_iter().chain(arguments.split(' ')).collect::<Vec<_>>()))
@@ -21,20 +21,53 @@ fn row<'r>(report: &'r Value, verdict: &str) -> &'r str {
 #[test]
 #[ignore = "thorough"]
 fn a_database_that_is_down_until_everybody_gives_up_loses_the_payment() {
-    for shop in ["checkout/webhooks", "checkout/ask-and-reconcile"] {
-        let report = explore(&format!("{shop} --set payment=at-once"));
-        let summary = text(&report["summary"]);
-        assert!(
-            summary.starts_with("Money can be lost for good: 1 crash of database"),
-            "{summary}"
-        );
-        assert_eq!(row(&report, "lost"), "by 1 crash of database");
-        assert!(!row(&report, "blocked").contains("database"), "{report}");
+    let output = run(&["explore", "checkout/webhooks", "--json"]);
+    assert_eq!(output.status.code(), Some(1));
+    let report = json(&output);
+    assert_eq!(report["verdict"], "lost");
+    assert_eq!(report["law"], "a_paid_order_is_shipped_or_refunded");
+    let summary = text(&report["summary"]);
+    assert!(summary.starts_with("Money can be lost for good: 1 crash of database"), "{summary}");
+    assert_eq!(row(&report, "lost"), "by 1 crash of database");
+    assert!(!row(&report, "blocked").contains("database"), "{report}");
 
-        let back = text(&report["losing"])
-            .replace("\nexpect", "\nrestart database\nplay until quiet\nexpect");
-        let played = json(&run_script(&["--json"], back.as_bytes()));
-        assert_eq!(played["expectations"][0]["met"], true, "{back}");
+    let back =
+        text(&report["losing"]).replace("\nexpect", "\nrestart database\nplay until quiet\nexpect");
+    let played = json(&run_script(&["--json"], back.as_bytes()));
+    assert_eq!(played["expectations"][0]["met"], true, "{back}");
+}
+
+#[test]
+#[ignore = "thorough"]
+fn no_outage_loses_the_payment_of_a_shop_that_reconciles() {
+    let output = run(&["explore", "checkout/ask-and-reconcile", "--json"]);
+    let report = json(&output);
+    assert_eq!((output.status.code(), row(&report, "lost")), (Some(0), ""), "{report}");
+}
+
+#[test]
+fn a_lost_top_up_exits_with_1_and_a_blocked_one_with_0() {
+    for (stalls, code) in [("max-stalled=0", 1), ("max-stalled=1", 0)] {
+        let line = "explore queue/bullmq --set top-ups=1 --victim bullmq --max-crashes 1 --set";
+        let output = run(&Vec::from_iter(line.split(' ').chain([stalls])));
+        assert_eq!(output.status.code(), Some(code), "{}", said(&output));
+    }
+}
+
+#[test]
+fn reconciliation_catches_up_after_an_outage_of_days() {
+    let shop = "run checkout/ask-and-reconcile\nset customer closes-tab\nset payment at-once\n\
+        at 0s submit order 42\nwhen phone pays cut provider -> shop-a\nwhen phone pays cut provider -> shop-b";
+    for outage in ["crash database", "pause database", "crash provider", "cut database -> job"] {
+        let end = |length| {
+            let script = format!("{shop}\nat 30s {outage} {length}\nplay until quiet\n");
+            run_script(&[], script.as_bytes())
+        };
+        let (back, never_back) = (end("100h"), end(""));
+        assert_eq!(back.status.code(), Some(0), "{}", said(&back));
+        assert!(stdout(&back).contains("! ships"), "{}", said(&back));
+        // The job tries for ever, and yet the run has an end.
+        assert_eq!(never_back.status.code(), Some(1), "{}", said(&never_back));
     }
 }
 

@@ -153,7 +153,16 @@ fn a_phone_stops_ordering_whenever_the_second_click_comes() {
 }
 
 #[test]
-fn a_crash_for_good_counts_only_when_it_is_asked_for() {
+#[ignore = "thorough"]
+fn a_crash_for_good_that_loses_a_payment_always_counts() {
+    for (shop, code) in [("checkout/webhooks", 1), ("checkout/ask-and-reconcile", 0)] {
+        let output = run(&arguments(&format!("{shop} --set payment=at-once --no-fixes")));
+        assert_eq!(output.status.code(), Some(code), "{shop}");
+    }
+}
+
+#[test]
+fn being_stuck_after_a_crash_for_good_counts_only_when_it_is_asked_for() {
     for (line, code) in [
         ("commit/two-phase", 0),
         ("commit/two-phase --fault crash-for-good", 1),

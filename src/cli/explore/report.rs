@@ -22,8 +22,8 @@ use crate::cli::{Outcome, write_json};
 /// The output of `explore --json`.
 #[derive(Default, Serialize)]
 pub(in crate::cli) struct ExploreReport {
-    /// `broken`, `holds`, `unfinished`, `cannot-tell` if a program meets something that is not simulated, or
-    /// `not_tested` if SQL lacks its application's logic.
+    /// `broken`, `holds`, `unfinished`, `lost` if an outage loses money for good, `cannot-tell` if a program meets
+    /// something that is not simulated, or `not_tested` if SQL lacks its application's logic.
     pub(super) verdict: &'static str,
     pub(super) law: Option<&'static str>,
     /// The answer in one line.
@@ -245,6 +245,11 @@ impl ExploreReport {
                 script: Some(script_of(finding, found)?),
                 ..report
             },
+            _ if let Some((_, outage)) = survey.loss() => ExploreReport {
+                verdict: "lost",
+                law: Some(outage.part.question.laws[0].name),
+                ..report
+            },
             (None, explore::Outcome::Unfinished(why)) => ExploreReport {
                 verdict: "unfinished",
                 stopped: Some(why_in_words(why)),
@@ -273,7 +278,7 @@ impl ExploreReport {
     pub(in crate::cli) fn outcome(&self) -> Outcome {
         match self.verdict {
             "holds" => Outcome::Good,
-            "broken" => Outcome::Bad,
+            "broken" | "lost" => Outcome::Bad,
             "cannot-tell" | NOT_TESTED => Outcome::Refused,
             _ => Outcome::Unfinished,
         }

@@ -22,13 +22,14 @@ use crate::page::player::picture;
 pub(super) const EXIT_CODES: &str = "\
 Exit codes:
   0  no harm was found, which proves nothing
-  1  the run breaks a law or is stuck, with a fault or without any; a crash for good counts only with --fault
+  1  the run breaks a law or is stuck, with a fault or without any; being stuck after a crash for good
+     counts only with --fault
   2  the request is invalid
   3  no harm was found, but a run was not judged, or none could be tried";
 
 const NOT_COUNTED: Text = Text::new(
-    "Crashes for good do not count for the exit code. To count them, add `--fault crash-for-good`.",
-    "崩溃后不再重启的情况不影响退出码。如需计入，请加上 `--fault crash-for-good`。",
+    "Being stuck after a crash for good does not count for the exit code. To count it, add `--fault crash-for-good`.",
+    "崩溃后不再重启造成的卡住不影响退出码。如需计入，请加上 `--fault crash-for-good`。",
 );
 
 const STOPPED: Text = Text::new("stopped: the last map is incomplete", "已中止：最后一张图不完整");
@@ -91,7 +92,11 @@ impl WeakSpotsArgs {
             write(&|out| write_map(&plan, map, self.lang, out));
             let map = painter.paint_while(|_| !interrupt::is_pressed());
             write(&|out| write_fixes(&plan, map, self.lang, out));
-            if !self.counts(&plan) && notable(&map.rows[0]).next().is_some() {
+            if map.rows[0]
+                .marks
+                .iter()
+                .any(|mark| mark.outcome.hurts() && !self.counts(&plan, mark.outcome))
+            {
                 write(&|out| writeln!(out, "  {}", NOT_COUNTED.say(self.lang)));
             }
             maps.push((plan, map.clone()));
@@ -136,14 +141,19 @@ impl WeakSpotsArgs {
         Ok((run, Some(FixableScript { fix_it: source.fix_it().ok(), script: source.written })))
     }
 
-    /// Tells whether a map counts for the exit code.
-    fn counts(&self, plan: &SpotPlan) -> bool {
-        plan.fault != SpotFault::CrashForGood || !self.fault.is_empty()
+    /// Tells whether an outcome on a map counts for the exit code.
+    fn counts(&self, plan: &SpotPlan, outcome: SpotOutcome) -> bool {
+        outcome == SpotOutcome::Harm
+            || plan.fault != SpotFault::CrashForGood
+            || !self.fault.is_empty()
     }
 
     fn outcome(&self, maps: &[Painted]) -> Outcome {
-        let counted = maps.iter().filter(|(plan, _)| self.counts(plan));
-        match counted.flat_map(|(_, map)| &map.rows[0].marks).map(|mark| mark.outcome).max() {
+        let counted = maps.iter().flat_map(|(plan, map)| {
+            let outcomes = map.rows[0].marks.iter().map(|mark| mark.outcome);
+            outcomes.filter(|outcome| self.counts(plan, *outcome))
+        });
+        match counted.max() {
             _ if maps[0].0.faultless.is_some() => Outcome::Bad,
             Some(SpotOutcome::Harm | SpotOutcome::Stuck) => Outcome::Bad,
             Some(SpotOutcome::NotJudged) | None => Outcome::Unfinished,

@@ -4,8 +4,8 @@
 //! - If no law breaks although a setting is a known mistake, the search uses the [workload](super::workloads) that
 //!   exposes the mistake.
 //! - Liveness is checked only under crashes that other nodes can make up for. Each remaining node is then crashed in a
-//!   search of its own, so that the answer can say whose crash blocks progress or [loses money](super::loss). Such a
-//!   result does not count as a failure of the protocol.
+//!   search of its own, so that the answer can say whose crash blocks progress or [loses money](super::loss). A block
+//!   does not count as a failure of the protocol, but a loss does.
 
 use std::collections::VecDeque;
 use std::rc::Rc;

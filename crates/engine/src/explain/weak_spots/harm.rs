@@ -6,6 +6,7 @@ use faultline_protocols::wallet;
 use serde::{Deserialize, Serialize};
 
 use super::{Baseline, SpotFault};
+use crate::explore::for_good;
 use crate::{News, Timeline};
 
 /// The maximum number of steps that a run is played after its last fault has ended.
@@ -57,6 +58,14 @@ impl Baseline {
         let law = added.min_by_key(|law| law.costs_only_time());
         let outcome = match law {
             _ if is_beyond_the_model(struck) => return (SpotOutcome::NotJudged, None),
+            // A customer who has paid only waits, as long as a restart would still help.
+            Some(law)
+                if fault == SpotFault::CrashForGood
+                    && let Some(loss) = for_good(law) =>
+            {
+                let is_lost = loss.is_broken(&struck.world().score(), || true);
+                if is_lost { SpotOutcome::Harm } else { SpotOutcome::Stuck }
+            }
             Some(law) => SpotOutcome::of_breach(law),
             None if !struck.is_quiet() => SpotOutcome::NotJudged,
             None if struck.is_unsettled() && !self.run.is_unsettled() => SpotOutcome::Stuck,

@@ -90,7 +90,7 @@ pub(crate) fn unbroken(
         return String::new();
     };
     let safe = holds(lang, survey, &first.part.question.bounds);
-    if let (Outcome::Holds, Some((node, finding))) = (&answer.outcome, survey.loss()) {
+    if let Some((node, finding)) = survey.loss() {
         return loses(lang, survey, node, finding);
     }
     match &answer.outcome {
@@ -244,7 +244,8 @@ fn loses(lang: Lang, survey: &SearchPlan, node: NodeId, finding: &Finding) -> St
     );
     let lost =
         fill(words.say(lang), &[names(lang, survey, &[node]), span(lang, finding.downtime())]);
-    if survey.question.laws.len() == 1 {
+    let is_decided = survey.answer().is_some_and(|answer| answer.outcome == Outcome::Holds);
+    if survey.question.laws.len() == 1 || !is_decided {
         return lost;
     }
     let words = Text::new("{} The other laws hold {}.", "{}其他不变量{}成立。");

@@ -221,6 +221,15 @@ fn an_opened_run_has_the_outcome_that_was_painted() {
             let run = watcher.ending();
             let broken: Vec<_> = run.broken().into_iter().map(|(law, _)| law).collect();
             let is_as_painted = match mark.outcome {
+                // A crash for good may lose a customer's money, or only hold it up.
+                outcome
+                    if plan.fault == SpotFault::CrashForGood
+                        && broken
+                            .iter()
+                            .any(|law| faultline_engine::explore::for_good(*law).is_some()) =>
+                {
+                    outcome.hurts()
+                }
                 SpotOutcome::Harm => broken
                     .iter()
                     .any(|law| Some(law.name) == mark.law.as_deref() && !law.costs_only_time()),
