@@ -7,7 +7,7 @@ use std::fs;
 use faultline_tiers::is_thorough;
 use serde_json::{Value, json};
 
-use crate::common::command::{json, run, run_script, said, stderr, stdout};
+use crate::common::command::{json, run, run_script, run_with_input, said, stderr, stdout};
 
 const EXAMPLE: &str = "examples/transfer.py";
 
@@ -195,5 +195,31 @@ fn run_plays_without_faults_and_why_explains_the_failing_check() {
         let output = run(&["why", file]);
         assert_eq!(output.status.code(), Some(1), "{file}");
         assert!(stdout(&output).contains(words), "{}", said(&output));
+    }
+}
+
+#[test]
+fn a_decline_for_no_reason_also_fails_the_run_that_shows_it() {
+    let found = run(&["explore", "tests/data/transfers/declines-all.py"]);
+    assert!(stdout(&found).starts_with("# The transfer is declined for no reason."));
+    let [played, explained] =
+        ["run", "why"].map(|command| run_with_input(&[command, "-"], &found.stdout));
+    for output in [&found, &played, &explained] {
+        assert_eq!(output.status.code(), Some(1), "{}", said(output));
+    }
+    assert!(stdout(&explained).contains("Line 3 returned False"), "{}", said(&explained));
+}
+
+#[test]
+fn a_declined_transfer_is_called_charged_only_if_its_payer_is() {
+    let credited = "tests/data/faults/reports/declined-and-credited.script";
+    for (script, lang, right, wrong) in [
+        (credited, "en", "declined, but Bob is credited", "charged"),
+        (credited, "zh", "已拒绝，却给 Bob 入了账", "却扣了款"),
+        ("the-saga-that-gave-up", "en", "declined, but Bob is credited", "charged"),
+        ("declined-and-done", "en", "declined, but charged", "is credited"),
+    ] {
+        let told = stdout(&run(&["why", script, "--lang", lang]));
+        assert!(told.contains(right) && !told.contains(wrong), "{told}");
     }
 }

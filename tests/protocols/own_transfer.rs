@@ -3,7 +3,7 @@
 use faultline::catalog;
 use faultline::engine::program::{gap, last_exception};
 use faultline::engine::{Script, Timeline};
-use faultline::ledger::{Cents, Settlement};
+use faultline::ledger::{Cents, Law, Settlement};
 use faultline::protocols::commit::series::{self, SeriesCause};
 use faultline::protocols::program::Program;
 use faultline::protocols::program::transfer::{EXAMPLES, is_transfer};
@@ -56,6 +56,35 @@ fn assert_ends(run: &Timeline, settlement: Settlement, balances: [i64; 2]) {
     assert!(run.broken().is_empty(), "{:?}", run.broken());
 }
 
+/// Asserts that the run breaks no law but the one against a decline without a reason.
+#[track_caller]
+fn assert_lacks_a_reason(run: &Timeline) {
+    let broken = Vec::from_iter(run.broken().into_iter().map(|(law, _)| law));
+    assert_eq!(broken, [Law::A_DECLINE_HAS_A_REASON]);
+}
+
+#[test]
+fn a_decline_needs_a_refusal_a_time_out_or_a_crash_of_its_own() {
+    assert_lacks_a_reason(&play("", &transfer("return False")));
+
+    // This program declines for ever once a transfer has been interrupted.
+    let wary = transfer(
+        "if log.get('busy'):\n  north.undo(id)\n  south.undo(id)\n  return False\n\
+             log.put('busy', True)\nnorth.debit(id)\nsouth.credit(id)\nlog.put('busy', False)\nreturn True",
+    );
+    for (in_first, in_next) in [
+        (FIRST_CALL_LOST, "when transfers calls-bank #3 drop transfers -> bank-north"),
+        ("when transfers logs crash transfers 1s", "when transfers logs #3 crash transfers 1s"),
+    ] {
+        assert_ends(&play(in_first, &wary), Settlement::Declined, [1000, 0]);
+        assert_lacks_a_reason(&play(&format!("set next-transfer accepted\n{in_first}"), &wary));
+
+        let run = play(&format!("set next-transfer accepted\n{in_next}"), &wary);
+        assert_ends(&run, Settlement::Acknowledged, [900, 100]);
+        assert_eq!(run.world().books().payments[1].settlement, Settlement::Declined);
+    }
+}
+
 #[test]
 fn money_is_on_its_way_while_the_gateway_asks_again() {
     for rules in ["", NORTH_REPLY_LOST, "when bank-north applies crash transfers 25s"] {
@@ -77,7 +106,7 @@ fn a_bank_refuses_a_key_that_was_undone_or_never_prepared() {
         "north.prepare(id)\nnorth.rollback(id)\nnorth.commit(id)",
         "north.commit(id)",
     ] {
-        assert_ends(&play("", &trying(body, "return False")), Settlement::Declined, [1000, 0]);
+        assert_lacks_a_reason(&play("", &trying(body, "return False")));
     }
 }
 
@@ -190,7 +219,8 @@ fn the_next_transfer_begins_with_the_answer_to_the_first() {
 fn a_refusal_stays_final_when_the_next_transfer_is_accepted() {
     let program = trying("north.debit(7)", "return False");
     let run = play("set refuses north\nset next-transfer accepted", &program);
-    assert_ends(&run, Settlement::Declined, [1000, 0]);
+    assert_eq!(run.world().books().accounts[0].balance, Cents::whole(1000));
+    assert_lacks_a_reason(&run);
 }
 
 #[test]

@@ -113,6 +113,11 @@ impl Connection {
         ticket == self.ticket && self.latest != Latest::Abandoned
     }
 
+    /// Tells whether a connection with [`Numbering::Unordered`] has ever given up on a request.
+    pub(crate) fn has_given_up(&self) -> bool {
+        self.latest == Latest::Abandoned || self.ticket.number >= CYCLE
+    }
+
     /// Opens a new request in place of any other, and starts its time-out.
     pub(crate) fn ask<A: Actor>(
         &mut self,

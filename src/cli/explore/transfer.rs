@@ -101,10 +101,7 @@ impl ExploreArgs {
 pub(in crate::cli) fn transfer_verdict(answer: &TransferAnswer) -> &'static str {
     match answer.conclusion {
         Conclusion::Passes { .. } => "holds",
-        Conclusion::Breaks { .. }
-        | Conclusion::Declines(_)
-        | Conclusion::Series(_)
-        | Conclusion::Error(_) => "broken",
+        Conclusion::Breaks { .. } | Conclusion::Series(_) | Conclusion::Error(_) => "broken",
         Conclusion::Gap(_) => "cannot-tell",
         Conclusion::CutOff(_) | Conclusion::Unfinished(_) => "unfinished",
     }

@@ -90,6 +90,9 @@ mistakes! {
     DECLINE_NOT_FINAL "is not final" "结果被推翻"
         "Line {0} returned False, but the request came again, and {1} accepted the “{2}” of line {3}"
         "第 {0} 行返回了 False，但请求又来了一次，{1} 接受了第 {3} 行的“{2}”";
+    NO_REASON "declines" "拒绝转账"
+        "Line {0} returned False, although both banks accept this transfer, and it met no time-out and no crash"
+        "两家银行都接受这笔转账，期间也没有超时或崩溃，第 {0} 行却返回了 False";
     DONE_BUT_UNDONE "undoes it" "撤销了转账"
         "The customer was told “done”, but line {0} undid the transfer at {1}"
         "用户被告知转账成功，第 {0} 行却在 {1} 撤销了这笔转账";
@@ -222,6 +225,10 @@ impl Inquiry<'_> {
     }
 
     fn wrongly_declined(&self, answer: Returned) -> Option<Blame> {
+        let score = self.run.branch().world(self.last).score();
+        if self.transfer.bookings.is_empty() && score.unhindered.contains(&self.transfer.id) {
+            return Some(self.blame(&NO_REASON, answer.line, self.banks[0], None, &[answer.step]));
+        }
         let booked = self.bank_where(&|bank| self.count(bank, Booked::Done) > 0);
         let (effect, call) = match booked {
             Some(bank) => self.standing(bank, &APPLIES)?,

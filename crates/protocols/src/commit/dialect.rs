@@ -4,13 +4,14 @@ use faultline_kernel::NodeId;
 use faultline_kernel::text::Text;
 
 use super::{FIRST_BANK, SERVICE, Workload, items};
-use crate::actor::System;
+use crate::actor::{System, World, score};
 use crate::dialect::Dialect;
 use crate::event::Verb;
-use crate::ledger::PaymentId;
+use crate::ledger::{Booked, Law, PaymentId, Settlement};
 use crate::simulation::{Event, Simulation};
 
-pub(super) static DIALECT: Dialect = Dialect { exact_verb, spoken_name, ..Dialect::PLAIN };
+pub(super) static DIALECT: Dialect =
+    Dialect { exact_verb, spoken_name, as_broken, ..Dialect::PLAIN };
 
 /// Declares a verb about a transfer. The clauses are given in pieces, and without their subject.
 macro_rules! verb {
@@ -75,6 +76,25 @@ fn exact_verb(system: &System, event: &Event) -> Option<&'static Verb> {
         1.. => (&BEFORE_CREDIT, CREDITS.get(bank)?),
     };
     before.iter().chain(booking).find(|verb| *verb == event.verb)
+}
+
+/// Says whose balance a declined transfer has changed.
+fn as_broken(law: Law, world: &World) -> Law {
+    if law != Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED {
+        return law;
+    }
+    let transfers = score(world).books.payments;
+    let declined = transfers.iter().filter(|transfer| transfer.settlement == Settlement::Declined);
+    let bookings = declined.flat_map(|transfer| transfer.booked(Booked::Done));
+    let breach = match bookings.min_by_key(|booking| booking.amount) {
+        None => law.breach,
+        Some(debit) if debit.amount.0 < 0 => Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED.breach,
+        Some(credit) if credit.at == NodeId(FIRST_BANK + 1) => {
+            Text::new("declined, but Bob is credited", "已拒绝，却给 Bob 入了账")
+        }
+        Some(_) => Text::new("declined, but a payee is credited", "已拒绝，却给收款人入了账"),
+    };
+    Law { breach, ..law }
 }
 
 /// Calls `transfers` by the role on its card, because its name reads as a verb. `transfers-b` keeps its name.

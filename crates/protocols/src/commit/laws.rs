@@ -4,13 +4,24 @@ use faultline_kernel::text::Text;
 
 use crate::ledger::{Booked, Claimed, Fact, Law, Payment, Settlement, Verdict, settled};
 
+/// The law about declined payments, in words that also fit a credit without a debit.
+pub(super) const DECLINED_MOVES_NOTHING: Law = Law {
+    title: Text::new("A declined payment moves no money", "被拒绝的付款不会动账"),
+    sentence: Text::new(
+        "If the customer was told that a payment is declined, no account is debited or credited for it.",
+        "如果已经通知用户付款被拒绝，就不会有账户因此被扣款或入账。",
+    ),
+    breach: Text::new("declined, but money moved", "已拒绝，却动了账"),
+    ..Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED
+};
+
 pub const LAWS: [Law; 7] = [
     Law::A_TRANSFER_IS_ATOMIC,
     Law::A_TRANSFER_HAPPENS_ONCE,
     Law::MONEY_IS_CONSERVED,
     Law::NO_ACCOUNT_IS_OVERDRAWN,
     Law::AN_ACKNOWLEDGED_TRANSFER_SURVIVES,
-    Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED,
+    DECLINED_MOVES_NOTHING,
     Law::EVERY_TRANSFER_IS_SETTLED,
 ];
 

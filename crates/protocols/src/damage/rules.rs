@@ -33,7 +33,9 @@ pub(super) fn of(law: Law) -> Option<Rule> {
         "a_declined_payment_is_not_charged" => declined_but_booked,
         "every_order_is_settled" => order_blocked,
         "every_transfer_is_settled" => transfer_blocked,
-        "every_deposit_is_settled" | "every_payment_is_settled" => customer,
+        "every_deposit_is_settled" | "every_payment_is_settled" | "a_decline_has_a_reason" => {
+            customer
+        }
         "every_top_up_is_settled" => not_credited,
         "at_most_one_holder" => second_holder,
         "one_leader_a_term" => second_leader,

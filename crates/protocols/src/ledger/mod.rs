@@ -80,6 +80,8 @@ pub struct Score {
     /// The cache nodes on which application servers look for the balance.
     pub looked_at: Vec<NodeId>,
     pub reads: Vec<Read>,
+    /// The payments that nothing has stood in the way of, so that there is no reason to decline them.
+    pub unhindered: Vec<PaymentId>,
     /// Whether a message is in flight, which may carry data that no node has. In Checkout, a message that a node has
     /// yet to send also counts.
     pub under_way: bool,

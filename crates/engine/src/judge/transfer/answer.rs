@@ -2,13 +2,10 @@
 
 use faultline_checker::Why;
 use faultline_protocols::commit::series::{SeriesCause, SeriesFailure};
-use faultline_protocols::commit::{SECOND, TRANSFER};
-use faultline_protocols::ledger::{Books, Law, PaymentId, Settlement, Verdict};
-use faultline_protocols::program::transfer::{NEXT, REFUSES};
+use faultline_protocols::ledger::{Law, Verdict};
 use faultline_protocols::program::{Coverage, Program};
 
 use super::TransferCost;
-use crate::catalog::Setup;
 use crate::fix::Grade;
 use crate::own_code::blame::{self, Blame};
 use crate::own_code::program::{Raised, exception, gap};
@@ -37,8 +34,6 @@ pub enum Conclusion {
         law: Law,
         blame: Option<Blame>,
     },
-    /// The program declines this transfer, which meets no fault and no refusal.
-    Declines(PaymentId),
     /// A transfer of a long series goes wrong.
     Series(SeriesFailure),
     /// The program cannot be loaded, or raises an exception by accident.
@@ -77,20 +72,10 @@ impl TransferAnswer {
         TransferAnswer { script: Some(script), run: Some(run), ..conclusion.into() }
     }
 
-    /// Judges a finished run that breaks no law. Returns `None` unless it declines a transfer for no reason.
-    pub(super) fn of_decline(run: Timeline, has_fault: bool) -> Option<TransferAnswer> {
-        let transfer = declined_for_no_reason(run.setup(), &run.world().books(), has_fault)?;
-        let title = format!("Transfer {transfer} is declined for no reason, which no law forbids");
-        let script = Some(Script::of(&run, &title));
-        Some(TransferAnswer { script, run: Some(run), ..Conclusion::Declines(transfer).into() })
-    }
-
     /// Judges a script with an outage in the first transfer. Returns `None` if nothing goes wrong.
     pub(super) fn of_outage(mut script: Script) -> Option<TransferAnswer> {
         let run = script.play().timeline;
-        let Some(&(law, _)) = run.broken().first() else {
-            return TransferAnswer::of_decline(run, true);
-        };
+        let &(law, _) = run.broken().first()?;
         let law = gap(&run).map_or(law, |_| Law::EVERY_LINE_IS_SIMULATED);
         script.title = format!("Found by a long outage: {} broken", law.name).as_str().into();
         script.expectations = vec![Lined { line: 0, what: Expectation::Law(law, Verdict::Broken) }];
@@ -108,10 +93,9 @@ impl TransferAnswer {
     pub fn grade(&self) -> Grade {
         match self.conclusion {
             Conclusion::Passes { .. } => Grade::Holds,
-            Conclusion::Breaks { .. }
-            | Conclusion::Declines(_)
-            | Conclusion::Series(_)
-            | Conclusion::Error(_) => Grade::Broken,
+            Conclusion::Breaks { .. } | Conclusion::Series(_) | Conclusion::Error(_) => {
+                Grade::Broken
+            }
             Conclusion::Gap(_) | Conclusion::CutOff(_) | Conclusion::Unfinished(_) => {
                 Grade::Undecided
             }
@@ -134,20 +118,4 @@ pub(super) fn is_accident(program: &Program, raised: &Raised) -> bool {
         Some("NameError") => true,
         _ => !words.any(|word| word == "raise" || word == "assert"),
     }
-}
-
-/// Finds a transfer that was declined, although it met no refusal and no fault. A fault strikes only the first transfer.
-pub(super) fn declined_for_no_reason(
-    setup: &Setup,
-    books: &Books,
-    has_fault: bool,
-) -> Option<PaymentId> {
-    let must_succeed = |transfer| match transfer {
-        TRANSFER => !has_fault && setup.settings.is_at(&REFUSES, "nobody"),
-        SECOND => setup.settings.is_at(&NEXT, "accepted"),
-        _ => false,
-    };
-    let declined =
-        books.payments.iter().filter(|transfer| transfer.settlement == Settlement::Declined);
-    declined.map(|transfer| transfer.id).find(|transfer| must_succeed(*transfer))
 }

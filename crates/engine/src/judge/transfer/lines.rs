@@ -57,11 +57,6 @@ impl TransferAnswer {
             Conclusion::Breaks { blame, .. } => {
                 blame.as_ref().map(|blame| (blame.line, blame.note))
             }
-            Conclusion::Declines(_) => {
-                let mut events = self.run.as_ref()?.index().events().iter();
-                let (_, returns) = events.rfind(|(_, event)| *event.verb == RETURNS)?;
-                Some((returns.number("line")? as u32, Text::new("declines", "拒绝转账")))
-            }
             Conclusion::Series(failure) => match failure.cause.as_ref()? {
                 SeriesCause::SharedKey { line, .. } => {
                     Some((*line, Text::new("shared key", "键重复了")))

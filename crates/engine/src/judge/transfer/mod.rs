@@ -1,7 +1,7 @@
 //! Judges the user's `transfer(id)` with four checks: no faults, a bank that refuses, one fault, and two faults.
 //!
 //! The checks stop at the first failure, so the answer shows the simplest run that goes wrong. The laws alone would pass
-//! a program that declines everything, confuses two long ids, or has an error that a retry hides. The checks also fail those.
+//! a program that confuses two long ids, or has an error that a retry hides. The checks also fail those.
 //!
 //! The first three checks also let a second transfer follow, which meets what the first has left in memory, log and banks.
 
@@ -165,10 +165,6 @@ impl TransferChecks {
             _ if let Some(error) = self.hidden_error() => Conclusion::Error(error),
             _ if cut_off > 0 => Conclusion::CutOff(cut_off),
             Outcome::Unfinished(why) => Conclusion::Unfinished(why),
-            Outcome::Holds if search.check.faults() == 0 => {
-                let run = without_faults(&search.world.of(&self.setup));
-                return TransferAnswer::of_decline(run, false);
-            }
             Outcome::Holds => return None,
         };
         Some(conclusion.into())

@@ -7,19 +7,15 @@
 //!
 //! Most programs soon repeat themselves, which ends the outage. One that counts its tries has hundreds of openings, and each
 //! costs the interpreter a replay of all earlier calls. So only those are tried that lead up to something new, or to the end.
-//!
-//! The service also crashes after each call and write, though only for a second. The search tries that as well, but cannot
-//! know whether the next transfer had a reason to decline.
 
 use faultline_kernel::{Action, NodeId, Rng, Span, Step};
 use faultline_protocols::actor::{World, score};
-use faultline_protocols::commit::event::{ASKS, CALLS, LOGS, RETURNS, TIMES_OUT};
+use faultline_protocols::commit::event::{ASKS, CALLS, RETURNS, TIMES_OUT};
 use faultline_protocols::commit::{SERVICE, program_situation};
 use faultline_protocols::event::{Event, Happening};
 use faultline_protocols::gateway::MOST_ASKS;
 use faultline_protocols::lock::event::{MEETS_GAP, RAISES};
 
-use super::answer::declined_for_no_reason;
 use super::plan::{TransferWorld, submitted, without_faults};
 use crate::catalog::Setup;
 use crate::run::instruction::{Anchor, Move, Rule, Trigger, Until};
@@ -38,7 +34,7 @@ const LEAD: usize = 12;
 #[derive(Clone, Copy)]
 pub(super) struct Outage {
     refuses: &'static str,
-    /// The program's call or write at which the machine crashes.
+    /// The program's call at which the bank crashes.
     anchor: Anchor,
     victim: NodeId,
     /// Whether the bank carries out the call, and crashes before its reply.
@@ -66,21 +62,13 @@ impl Outage {
     /// Lists the outages that can begin in the run without faults.
     pub(super) fn all(setup: &Setup, refuses: &'static str) -> Vec<Outage> {
         let run = without_faults(&TransferWorld::single(refuses).of(setup));
-        let (mut outages, mut calls, mut writes) = (Vec::new(), 0, 0);
-        for (_, event) in run.index().events() {
-            let count = match event.verb {
-                verb if *verb == CALLS => &mut calls,
-                verb if *verb == LOGS => &mut writes,
-                _ => continue,
-            };
-            *count += 1;
-            let anchor = Anchor { node: SERVICE, verb: event.verb.name, nth: *count };
-            let outage =
-                |victim, is_carried_out| Outage { refuses, anchor, victim, is_carried_out };
-            if let Some(bank) = event.number("node") {
-                outages.extend([false, true].map(|is_done| outage(NodeId(bank as u8), is_done)));
-            }
-            outages.push(outage(SERVICE, false));
+        let calls = run.index().events().iter().filter(|(_, event)| *event.verb == CALLS);
+        let mut outages = Vec::new();
+        for (nth, bank) in (1..).zip(calls.filter_map(|(_, call)| call.number("node"))) {
+            let anchor = Anchor { node: SERVICE, verb: CALLS.name, nth };
+            let victim = NodeId(bank as u8);
+            let outage = |is_carried_out| Outage { refuses, anchor, victim, is_carried_out };
+            outages.extend([false, true].map(outage));
         }
         outages
     }
@@ -95,7 +83,7 @@ impl Outage {
             (0..openings.len()).filter(|nth| is_new(*nth) || nth + 1 == openings.len()).collect();
         let leads_up = |nth: &usize| ends.iter().any(|end| (*nth..nth + LEAD).contains(end));
         let is_harmful =
-            |nth: &usize| openings[*nth].run.clone().goes_wrong_after_restart(self.victim, &setup);
+            |nth: &usize| openings[*nth].run.clone().goes_wrong_after_restart(self.victim);
         let found = (0..openings.len()).filter(leads_up).find(is_harmful)?;
         let earliest = (0..found).filter(|nth| !leads_up(nth)).find(is_harmful).unwrap_or(found);
         Some(openings.swap_remove(earliest))
@@ -103,9 +91,6 @@ impl Outage {
 
     /// Plays the outage until the program answers or repeats itself, or up to the bounds.
     fn openings(self, mut run: BareRun) -> Vec<Opening> {
-        if self.victim == SERVICE {
-            return vec![Opening { run, after: Span::ZERO, events: Vec::new() }];
-        }
         let (began, mut time_outs) = (run.now, 0);
         let (mut openings, mut situations, mut events) = (Vec::new(), Vec::new(), Vec::new());
         while let Some(latest) = run.step()
@@ -202,7 +187,7 @@ impl BareRun {
     }
 
     /// Restarts the victim, and plays to the end. That end comes, as an attempt's calls and a gateway's requests are limited.
-    fn goes_wrong_after_restart(mut self, victim: NodeId, setup: &Setup) -> bool {
+    fn goes_wrong_after_restart(mut self, victim: NodeId) -> bool {
         let breaks_law = |world: &World, is_over| {
             let score = score(world);
             world.protocol().laws.iter().any(|law| law.is_broken(&score, || is_over))
@@ -214,6 +199,5 @@ impl BareRun {
             }
         }
         breaks_law(&self.world, true)
-            || declined_for_no_reason(setup, &score(&self.world).books, true).is_some()
     }
 }

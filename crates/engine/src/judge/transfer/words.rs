@@ -3,7 +3,7 @@
 use faultline_checker::Why;
 use faultline_kernel::Action;
 use faultline_protocols::commit::event::TIMES_OUT;
-use faultline_protocols::commit::{SECOND, SERVICE, TRANSFER, series};
+use faultline_protocols::commit::series;
 use faultline_protocols::ledger::{Booked, Law, Payment, Settlement};
 use faultline_protocols::program::transfer::{MOST_ASKS, NEXT};
 
@@ -34,12 +34,6 @@ impl TransferAnswer {
                 let damage = self.run.as_ref().and_then(|run| damage_in(lang, run, *law));
                 return damage.unwrap_or_else(|| law.breach.say(lang).to_owned());
             }
-            Conclusion::Declines(TRANSFER) => {
-                Text::new("The transfer is declined for no reason.", "转账被无故拒绝。")
-            }
-            Conclusion::Declines(_) => {
-                Text::new("The next transfer is declined for no reason.", "下一笔转账被无故拒绝。")
-            }
             Conclusion::Series(failure) => return series_words::headline(lang, failure),
             Conclusion::Error(error) if error.line == 0 => return error.error.clone(),
             Conclusion::Error(error) => {
@@ -63,8 +57,7 @@ impl TransferAnswer {
 
     /// Says why the program fails, or what it has survived. Returns an empty string if the headline says all.
     pub fn sentence(&self, lang: Lang) -> String {
-        let is_failure =
-            matches!(self.conclusion, Conclusion::Breaks { .. } | Conclusion::Declines(_));
+        let is_failure = matches!(self.conclusion, Conclusion::Breaks { .. });
         let setting =
             self.run.iter().filter(|_| is_failure).flat_map(|run| circumstances(lang, run));
         let sentences: Vec<String> = [self.cause(lang)].into_iter().chain(setting).collect();
@@ -88,14 +81,6 @@ impl TransferAnswer {
                     &[law.title.say(lang)],
                 );
             }
-            Conclusion::Declines(SECOND) => Text::new(
-                "It meets no fault and no refusal itself, so it must move the money and return True.",
-                "它自己没有遇到故障，也没有被拒绝，所以必须完成转账并返回 True。",
-            ),
-            Conclusion::Declines(_) => Text::new(
-                "If nothing fails and no bank refuses, transfer(id) must move the money and return True.",
-                "没有故障、银行也不拒绝时，transfer(id) 必须完成转账并返回 True。",
-            ),
             Conclusion::Series(failure) => {
                 return series_words::sentences(lang, failure).join(SPACE.say(lang));
             }
@@ -203,7 +188,6 @@ fn circumstances(lang: Lang, run: &Timeline) -> Vec<String> {
         && let Some(Rule { instruction: Instruction::Do(crash), lasts: Some(lasts), .. }) =
             run.rules().last()
         && let Action::Crash { node, .. } | Action::CrashSending { node, .. } = crash
-        && *node != SERVICE
     {
         let bank = &run.world().names()[node.index()];
         let time_outs = run.index().events().iter().filter(|(_, event)| *event.verb == TIMES_OUT);
@@ -261,6 +245,9 @@ fn damage(transfer: &Payment, law: Law) -> Text {
             "Alice is told “done”, but Bob gets nothing.",
             "Alice 被告知转账成功，Bob 却没收到。",
         ),
+        _ if law == Law::A_DECLINE_HAS_A_REASON => {
+            Text::new("The transfer is declined for no reason.", "转账被无故拒绝。")
+        }
         _ if law.is_of_the_end => {
             Text::new("An account stays locked for ever.", "有账户被一直锁住。")
         }

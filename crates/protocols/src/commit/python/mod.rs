@@ -26,14 +26,14 @@ use super::wire::ERRAND;
 use super::{
     ARENA, CUSTOMERS, GATEWAY, Nodes, SECOND, SERVICE, TRANSFER, Workload, dialect, named, words,
 };
-use crate::actor::{Member, Message, System, World, score};
+use crate::actor::{Member, Message, System, World};
 use crate::assumption::Assumption;
 use crate::card::Machine;
 use crate::descriptor::{Descriptor, Guarantee};
 use crate::dialect::Dialect;
 use crate::entry::notes;
 use crate::gateway::{self as usual, Gateway, Submit};
-use crate::ledger::{Account, Booked, Law, Payment, Settlement};
+use crate::ledger::{Account, Fact, Law, Payment, Settlement};
 use crate::program::transfer::{CALLS, EXAMPLES, MOST_ASKS, NEXT, REFUSES};
 use crate::program::{Language, Program};
 use crate::settings::{Knobs, Settings};
@@ -106,35 +106,45 @@ const ONE_AT_A_TIME: Assumption = Assumption {
 };
 
 /// The laws for programs. Money is conserved if these hold, and the banks allow no overdraft.
-static LAWS: [Law; 6] = [
+static LAWS: [Law; 7] = [
     Law::A_TRANSFER_HAPPENS_ONCE,
-    Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED,
+    super::laws::DECLINED_MOVES_NOTHING,
     Law::A_TRANSFER_IS_ATOMIC,
     Law::AN_ACKNOWLEDGED_TRANSFER_SURVIVES,
     Law::EVERY_TRANSFER_IS_SETTLED,
+    Law::A_DECLINE_HAS_A_REASON,
     Law::EVERY_LINE_IS_SIMULATED,
 ];
 
+impl Law {
+    /// The other laws alone would pass a program that declines everything.
+    pub const A_DECLINE_HAS_A_REASON: Law = Law {
+        name: "a_decline_has_a_reason",
+        title: Text::new("A decline has a reason", "不会无故拒绝转账"),
+        sentence: Text::new(
+            "A transfer is declined only if a bank refuses it, one of its calls times out, or the service crashes meanwhile.",
+            "只有银行拒绝、调用超时，或服务中途崩溃时，才可以拒绝转账。",
+        ),
+        breach: Text::new("declined for no reason", "转账被无故拒绝"),
+        rests_on_clocks: false,
+        is_of_the_end: false,
+        facts: |score, _| {
+            let fact = |transfer: &Payment| {
+                // A decline that leaves a booking breaks another law.
+                let is_broken = transfer.settlement == Settlement::Declined
+                    && transfer.bookings.is_empty()
+                    && score.unhindered.contains(&transfer.id);
+                Fact::new(transfer.id, is_broken, is_broken)
+            };
+            score.books.payments.iter().map(fact).collect()
+        },
+    };
+}
+
 static DIALECT: Dialect = Dialect {
     spoken_name: |_, node| (node == SERVICE).then_some(service::YOUR_CODE),
-    as_broken,
     ..dialect::DIALECT
 };
-
-/// Rewords "declined, but charged" if only the credit stands.
-fn as_broken(law: Law, world: &World) -> Law {
-    let is_charged_though_declined =
-        |transfer: &&Payment| transfer.settlement == Settlement::Declined && transfer.times() > 0;
-    if law == Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED
-        && let Some(transfer) = score(world).books.payments.iter().find(is_charged_though_declined)
-        && transfer.booked(Booked::Done).all(|booking| booking.amount.0 > 0)
-    {
-        return Law {
-            breach: Text::new("declined, but Bob is paid", "已拒绝，却入了账"), ..law
-        };
-    }
-    law
-}
 
 static EXAMPLE: LazyLock<Arc<Program>> = LazyLock::new(|| Program::of(EXAMPLES[0].text));
 
@@ -146,6 +156,8 @@ fn open(settings: &Settings) -> Simulation {
         program: Arc::clone(settings.program().unwrap_or_else(|| &EXAMPLE)),
         workload,
         meets_long_outages: most_asks > usual::MOST_ASKS,
+        is_first_accepted: settings.is_at(&REFUSES, "nobody"),
+        is_next_accepted: settings.is_at(&NEXT, "accepted"),
         offers_saga: !settings.is_at(&CALLS, "two-phase"),
         offers_two_phase: !settings.is_at(&CALLS, "saga"),
     };

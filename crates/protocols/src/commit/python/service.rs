@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use faultline_kernel::text::{Short, Text};
-use faultline_kernel::{Dated, NodeId, Rule, Span, phrase};
+use faultline_kernel::{Dated, NodeId, Rare, Rule, Span, phrase};
 use faultline_python::{Data, Reply};
 
 use super::wire::{CallTimer, ServedTransfer, TransferMessage};
 use crate::actor::{Actor, Cursor, Cx, Message, Seen, Source};
 use crate::card::{Card, Machine, Slip, Stamp};
 use crate::commit::wire::Request;
-use crate::commit::{FIRST_BANK, TRANSFER, Workload, event};
+use crate::commit::{FIRST_BANK, SECOND, TRANSFER, Workload, event};
 use crate::connection::{Connection, Numbering};
 use crate::ledger::Score;
 use crate::lock::event::{MEETS_GAP, RAISES, SLEEPS};
@@ -35,6 +35,9 @@ pub(super) struct TransferService {
     pub workload: Workload,
     /// Whether the gateway asks for longer than usual, so that very many calls in a row may time out.
     pub meets_long_outages: bool,
+    /// Whether both banks accept the first transfer.
+    pub is_first_accepted: bool,
+    pub is_next_accepted: bool,
     pub offers_saga: bool,
     pub offers_two_phase: bool,
 }
@@ -56,6 +59,17 @@ pub(super) struct ServiceMemory {
 pub(super) struct ServiceDisk {
     starts: u32,
     pub log: DurableLog,
+    /// What the next transfer has met, if both banks accept it. It serves the laws; the program cannot read it.
+    next: Rare<NextTransfer>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+enum NextTransfer {
+    #[default]
+    NotBegun,
+    Unhindered,
+    /// A call has timed out, or the service has crashed, since the transfer began.
+    Hindered,
 }
 
 impl Dated for ServiceDisk {}
@@ -72,6 +86,7 @@ impl Actor for TransferService {
     fn boot(&self, cx: &mut Cx<Self>) -> ServiceMemory {
         cx.write(|disk| disk.starts += 1);
         cx.sync();
+        note_hindrance(cx);
         let banks = Connection::new(Numbering::Unordered, cx.disk().starts);
         ServiceMemory {
             place: self.program.start(),
@@ -92,6 +107,10 @@ impl Actor for TransferService {
     ) -> Rule {
         if let (Some(Request::Transfer(id)), Need::Order) = (message.get(), &memory.place.need) {
             memory.transfer = ServedTransfer(*id);
+            if *id == SECOND && self.is_next_accepted && cx.disk().next.0 == NextTransfer::NotBegun
+            {
+                save_next(NextTransfer::Unhindered, cx);
+            }
             return self.resume(memory, transfer::request(id.0), cx);
         }
         if let Some(TransferMessage::Reply(ticket, state)) = message.get()
@@ -113,6 +132,7 @@ impl Actor for TransferService {
                 memory.banks.forget_unanswered();
             }
             memory.calls = 0;
+            note_hindrance(cx);
             cx.happens(event::TIMES_OUT.of([memory.place.line.into()]));
         }
         self.resume(memory, Data::None, cx)
@@ -148,8 +168,15 @@ impl Actor for TransferService {
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
-        if node.memory.is_some_and(|memory| memory.has_gap) {
+        let Some(memory) = node.memory else { return };
+        if memory.has_gap {
             score.claims.push(gap::claim(node.id));
+        }
+        if self.is_first_accepted && node.disk.starts == 1 && !memory.banks.has_given_up() {
+            score.unhindered.push(TRANSFER);
+        }
+        if node.disk.next.0 == NextTransfer::Unhindered {
+            score.unhindered.push(SECOND);
         }
     }
 }
@@ -252,6 +279,17 @@ impl TransferService {
         cx.send(bank, TransferMessage::Call { ticket, operation, key, transfer: memory.transfer });
         Ok(())
     }
+}
+
+fn note_hindrance(cx: &mut Cx<TransferService>) {
+    if cx.disk().next.0 == NextTransfer::Unhindered {
+        save_next(NextTransfer::Hindered, cx);
+    }
+}
+
+fn save_next(next: NextTransfer, cx: &mut Cx<TransferService>) {
+    cx.write(|disk| disk.next = Rare(next));
+    cx.sync();
 }
 
 fn label(key: impl Into<Phrase>) -> Phrase {

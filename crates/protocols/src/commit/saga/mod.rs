@@ -121,7 +121,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     )])
     .workloads(&[
         shows("order credit-first", Law::NO_ACCOUNT_IS_OVERDRAWN).with(&["bob spends", "funds 50"]),
-        shows("barrier off", Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED)
+        shows("barrier off", super::laws::DECLINED_MOVES_NOTHING)
             .with(&["deadline 1s"])
             .under(&[Fault::Delay]),
     ]),

@@ -66,7 +66,6 @@ use crate::commit::database::Decision;
 use crate::commit::{ARENA, ISOLATED, WORKLOAD};
 use crate::descriptor::{Descriptor, Guarantee, shows};
 use crate::fault::Fault;
-use crate::ledger::Law;
 use crate::settings::{Knobs, Settings};
 use crate::weakness::{Remedy, SpotFault, weakness};
 use crate::{Entry, Role};
@@ -115,7 +114,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         &[Remedy::set(&words::PREPARE_LOG, "lazy", "forced")],
     ),
 ])
-.workloads(&[shows("refusal-log lazy", Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED)
+.workloads(&[shows("refusal-log lazy", super::laws::DECLINED_MOVES_NOTHING)
     .under(&[Fault::Crash, Fault::Drop, Fault::Delay])
     .of(&["transfers"])])];
 
