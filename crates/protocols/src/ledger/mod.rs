@@ -82,6 +82,8 @@ pub struct Score {
     pub reads: Vec<Read>,
     /// The calls of SQL that the database has aborted after an earlier commit, each with the first step that is undone.
     pub aborted: Vec<(usize, usize)>,
+    /// The payments that nothing has stood in the way of, so that there is no reason to decline them.
+    pub unhindered: Vec<PaymentId>,
     /// Whether a message is in flight, which may carry data that no node has. In Checkout, a message that a node has
     /// yet to send also counts.
     pub under_way: bool,
