@@ -144,9 +144,6 @@ mod tests {
         assert_eq!((name.as_str(), grown.lesson().part_named(&name)), ("expiry", Some(number)));
         grown.turn_to(number);
         assert!(grown.key(Lang::En, false).starts_with("A garbage collection outlasts the lease"));
-        #[allow(deprecated, reason = "it has to write the released number")]
-        let link = grown.link();
-        assert_eq!(link.unwrap(), "lesson-the-lock-that-expired-4");
     }
 
     #[test]

@@ -26,8 +26,7 @@ macro_rules! verbs {
     ($($verb:ident $name:literal $label:literal $zh_label:literal [$($number:literal),*] $en:literal $zh:literal
         $(if $counted:literal is 1 $singular:literal)?;)+) => {
         pub(super) static VERBS: [&Verb; [$($name),+].len()] = [$(&$verb),+];
-        $(#[doc(hidden)]
-        #[allow(unreachable_pub, reason = "some arenas keep their events private")]
+        $(#[allow(unreachable_pub, reason = "some arenas keep their events private")]
         pub static $verb: Verb = Verb {
             name: $name,
             label: Text::new($label, $zh_label),

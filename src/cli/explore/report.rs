@@ -24,8 +24,8 @@ use crate::cli::{Outcome, write_json};
 /// The output of `explore --json`.
 #[derive(Default, Serialize)]
 pub(in crate::cli) struct ExploreReport {
-    /// `broken`, `holds`, `unfinished`, `cannot-tell` if a program meets something that is not simulated, or
-    /// `not_tested` if SQL lacks its application's logic, or never puts a rule to the test.
+    /// `broken`, `holds`, `unfinished`, `lost` if an outage loses money for good, `cannot-tell` if a program meets
+    /// something that is not simulated, or `not_tested` if SQL lacks its application's logic or never tests a rule.
     pub(super) verdict: &'static str,
     pub(super) law: Option<&'static str>,
     /// The answer in one line.
@@ -173,7 +173,8 @@ pub(super) fn script(
     let script = found.small_script_within(from, found.laws[0], title, deadline);
     let script =
         script.map_err(|why| format!("the run that was found cannot be replayed: {why:?}"));
-    Ok(recorded(script?).to_string())
+    let script = script?;
+    Ok(recorded(&script).map_or(script, |take| take.script).to_string())
 }
 
 fn script_of(Finding { part, deadline, .. }: &Finding, found: &Found) -> Result<String, String> {
@@ -247,6 +248,11 @@ impl ExploreReport {
                 script: Some(script_of(finding, found)?),
                 ..report
             },
+            _ if let Some((_, outage)) = survey.loss() => ExploreReport {
+                verdict: "lost",
+                law: Some(outage.part.question.laws[0].name),
+                ..report
+            },
             (None, explore::Outcome::Unfinished(why)) => ExploreReport {
                 verdict: "unfinished",
                 stopped: Some(why_in_words(why)),
@@ -285,7 +291,7 @@ impl ExploreReport {
     pub(in crate::cli) fn outcome(&self) -> Outcome {
         match self.verdict {
             "holds" => Outcome::Good,
-            "broken" => Outcome::Bad,
+            "broken" | "lost" => Outcome::Bad,
             "cannot-tell" | NOT_TESTED => Outcome::Refused,
             _ => Outcome::Unfinished,
         }

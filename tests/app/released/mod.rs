@@ -66,13 +66,16 @@ fn every_released_link_opens_without_a_complaint() {
         if !link.starts_with(link::PREFIX) {
             let mut page = fresh();
             page.act(Act::Follow(link.to_owned()));
-            #[expect(deprecated, reason = "it writes the released form")]
-            let part = page.run().lesson_state().and_then(|lesson_state| lesson_state.link());
+            let is_part = page.run().lesson_state().is_some_and(|open| {
+                let number = link.strip_prefix(&format!("lesson-{}-", open.lesson().id));
+                let number = number.and_then(|number| number.parse().ok());
+                number.map(|number| open.lesson().released_part(number)) == Some(open.number())
+            });
             let setup = page.run().look().setup().clone();
             let protocol = format!("play-{}/{}", setup.entry.arena.id, setup.entry.id);
             // A course's link carries its own lessons after a `~`.
             let is_course = link.split('~').next() == page.plan.link().split('~').next();
-            assert!(is_course || part.as_deref() == Some(link) || protocol == link, "{name}");
+            assert!(is_course || is_part || protocol == link, "{name}");
             continue;
         }
         let Ok(Linked::Run(run, said)) = open_link(Lang::En, link) else {

@@ -18,6 +18,7 @@ mod opaque;
 mod source;
 mod system;
 
+use std::cell::Cell;
 use std::fmt::Debug;
 use std::hash::Hash;
 

@@ -194,9 +194,7 @@ pub(super) fn record(world: &World, step: &Step, outcome: Outcome<System>) -> St
             let after = world
                 .node(id)
                 .filter(|after| !(is_replica && after.has_same_memory_and_disk(&before)));
-            let mut changes =
-                after.map_or_else(Vec::new, |after| changes(glance(&before), glance(after)));
-            changes
+            after.map_or_else(Vec::new, |after| changes(glance(&before), glance(after)))
         }),
     }
 }
