@@ -1,7 +1,7 @@
 //! The open runs and their branches.
 
+use faultline_engine::words::Lang;
 use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Ui};
 use faultline_engine::{BranchId, Timeline};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -19,7 +19,6 @@ pub struct RunsProps {
 }
 
 pub fn runs(props: &RunsProps) -> Html {
-    let ui = Ui::of(props.lang);
     let many = props.runs.len() > 1;
     let one = |(at, open): (usize, &Run)| {
         let run = open.look();
@@ -33,7 +32,7 @@ pub fn runs(props: &RunsProps) -> Html {
                     </button>
                     if many {
                         <button type="button" class="quiet small" onclick={on_click(&props.act, Act::CloseRun(OpenRun(open.clone())))}
-                            aria-label={labelled(props.lang, ui.close_run, &say::run_title(props.lang, at, &run))}>{ "×" }</button>
+                            aria-label={labelled(props.lang, "", &say::run_title(props.lang, at, &run))}>{ "×" }</button>
                     }
                 </div>
                 if shown { { branches(props, &run, open.seen()) } }
@@ -42,16 +41,15 @@ pub fn runs(props: &RunsProps) -> Html {
     };
     html! {
         <section class="panel runs" aria-labelledby="runs-title">
-            <h2 id="runs-title">{ ui.runs }</h2>
+            <h2 id="runs-title">{ "" }</h2>
             <ul class="run-list">{ for props.runs.iter().enumerate().map(one) }</ul>
-            <p class="gloss">{ ui.branches_gloss }</p>
+            <p class="gloss">{ "" }</p>
         </section>
     }
 }
 
 fn branches(props: &RunsProps, run: &Timeline, seen: usize) -> Html {
-    let ui = Ui::of(props.lang);
-    let name = |id: BranchId| run::branch_name(run, id, ui.branch);
+    let name = |id: BranchId| run::branch_name(props.lang, run, id);
     let rename = props.act.reform({
         let id = run.current();
         move |event: Event| {
@@ -70,11 +68,11 @@ fn branches(props: &RunsProps, run: &Timeline, seen: usize) -> Html {
                     <span class="what">
                         { name(id) }
                         if let Some((from, step)) = branch.parent {
-                            <small>{ (ui.forked)(&name(from), step) }</small>
+                            <small>{ format!("{:?}", (&name(from), step)) }</small>
                         }
-                        if broken > 0 { <small class="breaks">{ format!("{} {broken}", ui.broken) }</small> }
+                        if broken > 0 { <small class="breaks">{ format!("{} {broken}", "") }</small> }
                     </span>
-                    <span class="when">{ (ui.steps_long)(branch.log().len()) }</span>
+                    <span class="when">{ format!("{:?}", (branch.log().len())) }</span>
                 </button>
             </li>
         }
@@ -83,7 +81,7 @@ fn branches(props: &RunsProps, run: &Timeline, seen: usize) -> Html {
         <>
             <ul class="branch-list">{ for run.branches().iter().enumerate().map(line) }</ul>
             <label class="field">
-                <span>{ ui.branch_name }</span>
+                <span>{ "" }</span>
                 <input type="text" maxlength="60" placeholder={name(run.current())}
                     value={run.branch().name.clone()} onchange={rename} />
             </label>

@@ -1,7 +1,7 @@
 //! The panel of a recipe, shown in place of the lesson: what happened at the current stop, and the navigation.
 
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use faultline_lessons::Side;
 use faultline_lessons::walk;
 use yew::prelude::*;
@@ -30,7 +30,6 @@ const CURE: Text = Text::new("The cure", "修复后");
 
 pub fn walk_panel(state: &State, walk: &Walk, act: &Callback<Act>) -> Html {
     let (lang, way) = (state.lang, walk.way());
-    let ui = Ui::of(lang);
     let Some(standing) = walk.standing(state.run()) else { return Html::default() };
     let (at, count) = (standing.at, way.stops().len());
     let stop = way.stops()[at];
@@ -46,10 +45,10 @@ pub fn walk_panel(state: &State, walk: &Walk, act: &Callback<Act>) -> Html {
             <p class="walk-count">{ count_of(lang, walk, at) }</p>
             <div aria-live="polite">
                 if stop.run == Side::Cure {
-                    <p class="gloss">{ labelled(lang, ui.cure, &walk::Walk::cured_by(way.recipe(), lang)) }</p>
+                    <p class="gloss">{ labelled(lang, "", &walk::Walk::cured_by(way.recipe(), lang)) }</p>
                 }
                 if stop.step > 0 {
-                    <p class="gloss">{ (ui.clock)(&say::seconds(way.time(&stop))) }{ " · " }{ (ui.step_of)(stop.step, steps) }</p>
+                    <p class="gloss">{ format!("{:?}", (&say::seconds(way.time(&stop)))) }{ " · " }{ format!("{:?}", (stop.step, steps)) }</p>
                 }
                 { for narration.said.iter().map(|said| html! { <p class="lesson-text">{ said }</p> }) }
                 if !narration.note.is_empty() {
@@ -69,7 +68,7 @@ pub fn walk_panel(state: &State, walk: &Walk, act: &Callback<Act>) -> Html {
                     <button type="button" onclick={on_click(act, Act::Recipe(walk.id(), false))}>{ AGAIN.say(lang) }</button>
                 </div>
             }
-            { navigation(ui, place, [stop.run == Side::Mistake, ends], (if breaks { CURE.say(lang) } else { ui.next }, Act::Lesson { onward: true }), act) }
+            { navigation(lang, place, [stop.run == Side::Mistake, ends], (if breaks { CURE.say(lang) } else { "" }, Act::Lesson { onward: true }), act) }
         </section>
     }
 }
@@ -84,7 +83,7 @@ fn count_of(lang: Lang, walk: &Walk, at: usize) -> String {
             Text::new("{1} presses lead to the broken law", "再按 {1} 次，就会违反不变量")
         }
         (Side::Cure, 0) => Text::new("The cure: {1} presses to its end", "修复后：按 {1} 次到结尾"),
-        (Side::Mistake, _) => return (Ui::of(lang).beat)(number, most),
+        (Side::Mistake, _) => return format!("{:?}", (number, most)),
         (Side::Cure, _) => Text::new("The cure: {} of {}", "修复后：第 {} / {} 节"),
     };
     fill(text.say(lang), &[number.to_string(), most.to_string()])

@@ -6,6 +6,8 @@ use std::sync::Arc;
 
 use faultline_engine::catalog::Entry;
 use faultline_engine::run::partition::gesture;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
 use faultline_engine::{BranchId, By, PlayError, Timeline};
 use faultline_kernel::{NodeId, Span};
 use faultline_lessons::LessonState;
@@ -347,10 +349,11 @@ pub fn jump(run: &mut Timeline, node: NodeId, onward: bool) -> bool {
     false
 }
 
-pub fn branch_name(run: &Timeline, id: BranchId, unnamed: impl Fn(usize) -> String) -> String {
+pub fn branch_name(lang: Lang, run: &Timeline, id: BranchId) -> String {
     match run.branches().get(id.0) {
         Some(branch) if !branch.name.is_empty() => branch.name.clone(),
-        _ => unnamed(id.0 + 1),
+        _ if id.0 == 0 => Text::new("Main", "主线").say(lang).to_owned(),
+        _ => fill(Text::new("Branch {}", "分支 {}").say(lang), &[(id.0 + 1).to_string()]),
     }
 }
 

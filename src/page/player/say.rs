@@ -1,7 +1,7 @@
 //! The page's sentences about runs, from [`faultline_engine::words`].
 
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{Lapse, PlayError, RunFault, Timeline};
 use faultline_kernel::{Refusal, Span};
 use faultline_protocols::Arena;
@@ -18,9 +18,9 @@ const MOST_LISTED_SINGLY: usize = 3;
 /// Returns a run's title: its number, protocol and changed settings.
 pub fn run_title(lang: Lang, at: usize, run: &Timeline) -> String {
     let setup = run.setup();
-    let mut title = (Ui::of(lang).run_number)(
-        at + 1,
-        narrate::protocol_title(lang, setup.entry.arena, setup.entry.id),
+    let mut title = fill(
+        RUN.say(lang),
+        &[&(at + 1).to_string(), narrate::protocol_title(lang, setup.entry.arena, setup.entry.id)],
     );
     for setting in setup.settings.changed() {
         title.push_str(" · ");
@@ -35,7 +35,7 @@ pub fn branch_title(lang: Lang, at: usize, run: &Timeline) -> String {
     if run.branches().len() == 1 {
         return title;
     }
-    format!("{title} · {}", branch_name(run, run.current(), Ui::of(lang).branch))
+    format!("{title} · {}", branch_name(lang, run, run.current()))
 }
 
 /// Formats `time` as seconds with three decimals.
@@ -89,36 +89,35 @@ pub(crate) fn parts_of_calls(
 }
 
 /// Describes money that appeared or vanished, or returns `None` if `drift` is zero.
-pub fn drift(ui: &Ui, drift: Cents) -> Option<String> {
+pub fn drift(lang: Lang, drift: Cents) -> Option<String> {
     match drift.0 {
         0 => None,
-        up if up > 0 => Some((ui.money_created)(&drift.to_string())),
-        _ => Some((ui.money_lost)(&Cents(-drift.0).to_string())),
+        up if up > 0 => Some(fill(MONEY_CREATED.say(lang), &[drift.to_string()])),
+        _ => Some(fill(MONEY_LOST.say(lang), &[Cents(-drift.0).to_string()])),
     }
 }
 
 pub fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
-    let ui = Ui::of(lang);
     match notice {
-        Notice::Refused(why) => (ui.refused)(&narrate::refusal(lang, names, why)),
-        Notice::Ended(PlayError::StandsStill) => ui.stands_still.to_owned(),
-        Notice::Ended(_) => ui.too_long.to_owned(),
-        Notice::Unending => ui.unending.to_owned(),
-        Notice::GoesRound => ui.goes_round.to_owned(),
-        Notice::NothingFurther => ui.nothing_further.to_owned(),
+        Notice::Refused(why) => fill(REFUSED.say(lang), &[narrate::refusal(lang, names, why)]),
+        Notice::Ended(PlayError::StandsStill) => STANDS_STILL.say(lang).to_owned(),
+        Notice::Ended(_) => TOO_LONG.say(lang).to_owned(),
+        Notice::Unending => UNENDING.say(lang).to_owned(),
+        Notice::GoesRound => GOES_ROUND.say(lang).to_owned(),
+        Notice::NothingFurther => NOTHING_FURTHER.say(lang).to_owned(),
         Notice::LastLesson => {
             Text::new("That was the last lesson.", "这是最后一课。").say(lang).to_owned()
         }
-        Notice::SelectFirst => ui.select_first.to_owned(),
+        Notice::SelectFirst => SELECT_FIRST.say(lang).to_owned(),
         Notice::Setting(why) => narrate::setting_error(lang, why),
         Notice::Lapsed(lapses) => {
             let first = lapses.first().map(|lapse| match lapse.why {
                 Refusal::NoSuchNode(_) => NOT_HERE.say(lang).to_owned(),
                 why => narrate::refusal(lang, names, &why),
             });
-            (ui.lapsed)(lapses.len(), &first.unwrap_or_default())
+            fill(LAPSED.say(lang), &[lapses.len().to_string(), first.unwrap_or_default()])
         }
-        Notice::NoLab => ui.no_lab.to_owned(),
+        Notice::NoLab => NO_LAB.say(lang).to_owned(),
         Notice::NoPython => NO_PYTHON.say(lang).to_owned(),
         Notice::NoSql => Text::new(
             "This run has SQL of its own, and the parser could not be loaded. Check the connection, and reload the page.",
@@ -129,18 +128,18 @@ pub fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
             "页面的其余部分加载失败。请检查网络。",
         ).say(lang).to_owned(),
         Notice::NoChance => NO_CHANCE.say(lang).to_owned(),
-        Notice::StorageDenied => ui.storage_denied.to_owned(),
-        Notice::StorageCorrupt(why) => fill(ui.storage_corrupt, &[&unreadable(lang, why)]),
-        Notice::Link(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[ui.link_bad, why]),
-        Notice::Linked(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[ui.opened, why]),
+        Notice::StorageDenied => STORAGE_DENIED.say(lang).to_owned(),
+        Notice::StorageCorrupt(why) => fill(STORAGE_CORRUPT.say(lang), &[&unreadable(lang, why)]),
+        Notice::Link(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[LINK_BAD.say(lang), why]),
+        Notice::Linked(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[OPENED.say(lang), why]),
         Notice::NoLesson(why) => why.clone(),
         Notice::Unmet(all) => all.first().map(|one| narrate::unmet(lang, one)).unwrap_or_default(),
-        Notice::Asking => ui.asking.to_owned(),
+        Notice::Asking => ASKING.say(lang).to_owned(),
         Notice::Lost { parts, in_editor } => lost(lang, parts, *in_editor),
         Notice::Corrected { run, in_editor } => corrected(lang, *run, *in_editor),
         Notice::RunsSetAside => RUNS_SET_ASIDE.say(lang).to_owned(),
-        Notice::Breaks => ui.breaks.to_owned(),
-        Notice::Opened => ui.opened.to_owned(),
+        Notice::Breaks => DID_NOT_START.say(lang).to_owned(),
+        Notice::Opened => OPENED.say(lang).to_owned(),
     }
 }
 
@@ -193,6 +192,62 @@ const NO_CHANCE: Text = Text::new(
 const NO_PYTHON: Text = Text::new(
     "The Python interpreter could not be loaded, so programs do not run. Your saved runs stay as they were. Check the connection.",
     "Python 解释器加载失败，程序无法运行。已保存的运行保持原样。请检查网络。",
+);
+const RUN: Text = Text::new("Run {}: {}", "运行 {}：{}");
+const MONEY_CREATED: Text = Text::new("{} created", "多出 {}");
+const MONEY_LOST: Text = Text::new("{} lost", "丢失 {}");
+const REFUSED: Text = Text::new("Not possible here. {}", "此刻无法执行。{}");
+const LAPSED: Text = Text::new(
+    "Faults that do not fit here were left out: {}. The first: {}",
+    "有 {} 项故障不再适用，已略去。第一项：{}",
+);
+pub(crate) const BEGIN_AGAIN: Text = Text::new("Begin again", "重新开始");
+const STANDS_STILL: Text = Text::new(
+    "Nothing more happens by itself. Cause a fault, go back, or change a setting.",
+    "不会再有事自行发生。可以制造故障、后退，或更改设置。",
+);
+const TOO_LONG: Text = Text::new(
+    "This run has reached the maximum length. Go back and try something else.",
+    "此运行已达长度上限。请后退，换一种做法。",
+);
+const UNENDING: Text = Text::new(
+    "Still going after 5,000 more steps. Press again to continue.",
+    "又运行了 5,000 步仍未停止。再按一次继续。",
+);
+const GOES_ROUND: Text = Text::new(
+    "This goes on for ever: heartbeats or retries repeat, and nothing changes.",
+    "状态已稳定，之后只有心跳或重试在重复。",
+);
+const NOTHING_FURTHER: Text = Text::new(
+    "The selected node has no more events in that direction.",
+    "在这个方向上，所选节点没有更多事件。",
+);
+const SELECT_FIRST: Text = Text::new(
+    "Select a node first: click its lane, or choose it under Inspect › Node.",
+    "请先选择节点：点击泳道，或在“查看详情 › 节点”中选择。",
+);
+const NO_LAB: Text = Text::new(
+    "The program for this could not be loaded, or ran out of memory. Check the connection and press the button again, or narrow the search. Your run is not affected.",
+    "负责计算的程序未能加载，或者内存不足。请检查网络连接后再按一次按钮，或缩小搜索范围。你的运行不受影响。",
+);
+const STORAGE_DENIED: Text = Text::new(
+    "This browser does not let the page store anything, so a reload starts over. Copy the script to keep a run.",
+    "浏览器不允许保存数据，刷新后将从头开始。要保留运行，请复制脚本。",
+);
+const STORAGE_CORRUPT: Text = Text::new(
+    "The data from your last visit could not be read. {}The page starts over. The old data is set aside, not deleted.",
+    "上次保存的内容无法读取。{}页面已重新开始，原内容已另存，没有删除。",
+);
+const LINK_BAD: Text = Text::new("This link cannot be opened.", "此链接无法打开。");
+const OPENED: Text = Text::new("Opened the run from the link.", "已打开链接中的运行。");
+/// The notice shown when a slide clicker stops at an unanswered question.
+const ASKING: Text = Text::new(
+    "A question is open. Choose an answer, or press again to go on.",
+    "有问题待回答。请选择答案，或再按一次继续。",
+);
+const DID_NOT_START: Text = Text::new(
+    "The page did not start with your last run, so it is not opened again. Its script is under Your code › Script.",
+    "上次的运行让页面无法启动，所以没有再次打开。它的脚本已放入“你的代码 › 脚本”。",
 );
 
 const RUNS_SET_ASIDE: Text = Text::new(
@@ -260,23 +315,41 @@ fn unreadable(lang: Lang, why: &Unreadable) -> String {
     fill(text.say(lang), &[&number.to_string()])
 }
 
+pub(crate) fn line_and_column(lang: Lang, line: usize, column: usize) -> String {
+    let place = Text::new("Line {}, column {}", "第 {} 行第 {} 列");
+    fill(place.say(lang), &[line.to_string(), column.to_string()])
+}
+
 /// Prefixes a message with its line and column.
 pub fn placed(lang: Lang, (line, column): (u32, u32), what: &str) -> String {
-    let place = (Ui::of(lang).line_column)(line as usize, column as usize);
+    let place = line_and_column(lang, line as usize, column as usize);
     labelled(lang, &place, what)
 }
 
 pub fn trouble(lang: Lang, trouble: &Trouble) -> String {
-    let place = (Ui::of(lang).line_column)(trouble.line, trouble.column);
+    let place = line_and_column(lang, trouble.line, trouble.column);
     labelled(lang, &place, &trouble.what)
 }
 
 #[cfg(test)]
 mod tests {
     use faultline_engine::Script;
+    use faultline_engine::words::unspaced;
     use faultline_lessons::scripts;
 
     use super::*;
+
+    #[test]
+    fn in_chinese_a_blank_parts_numbers_and_names_from_words() {
+        let script = scripts::find("acknowledged-too-early").expect("it is in the list");
+        let run = Script::parse(script.text).expect("it can be read").play().timeline;
+        let mut said = vec![run_title(Lang::Zh, 1, &run), line_and_column(Lang::Zh, 3, 4)];
+        said.extend([100, -100].into_iter().filter_map(|cents| drift(Lang::Zh, Cents(cents))));
+        said.extend([0, 1].map(|id| branch_name(Lang::Zh, &run, faultline_engine::BranchId(id))));
+        for said in said {
+            assert_eq!(unspaced(&said), None, "{said}");
+        }
+    }
 
     #[test]
     fn a_headline_tells_what_went_well_from_what_did_not() {

@@ -1,15 +1,17 @@
 //! The laboratory's sheets, in place of the lesson.
 
-use faultline_engine::words::{Text, Ui};
+use faultline_engine::words::Text;
 use faultline_lab::sheet::Block;
 use yew::prelude::*;
 
 use super::sheet::SheetBlock;
 use crate::page::shell::place::{Place, Screen};
 use crate::page::state::{Act, Lab, LabAct, State};
+use crate::page::widgets::busy::ONE_MOMENT;
 use crate::page::widgets::context::Shell;
 use crate::page::widgets::crumb::crumb;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::modal::CLOSE;
 use crate::page::widgets::on_click;
 
 const OUTDATED: Text = Text::new(
@@ -26,9 +28,8 @@ pub fn lab_panel(state: &State, act: &Callback<Act>) -> Html {
 
 #[inline(never)]
 pub(crate) fn lab_sheet(state: &State, act: &Callback<Act>) -> Html {
-    let ui = Ui::of(state.lang);
     let sheet = state.lab.sheet();
-    let title = sheet.map_or(ui.lab_waits, |sheet| &sheet.title).to_owned();
+    let title = sheet.map_or(ONE_MOMENT.say(state.lang), |sheet| &sheet.title).to_owned();
     let is_own_code = matches!(state.screen, Screen { place: Place::Code(_), is_home: false });
     html! {
         <section class="panel lesson lab" aria-labelledby="lab-title" aria-busy={sheet.is_none().to_string()}>
@@ -36,7 +37,7 @@ pub(crate) fn lab_sheet(state: &State, act: &Callback<Act>) -> Html {
             if is_own_code || state.back_to_rush().is_some() { { crumb(state) } }
             <header class="sheet-head">
                 <h2 id="lab-title" class="lesson-title" tabindex="-1">{ title }</h2>
-                <button type="button" class="quiet" aria-label={ui.close} onclick={on_click(act, Act::Lab(LabAct::Leave))}>
+                <button type="button" class="quiet" aria-label={CLOSE.say(state.lang)} onclick={on_click(act, Act::Lab(LabAct::Leave))}>
                     { icon(Icon::Close) }
                 </button>
             </header>

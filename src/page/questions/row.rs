@@ -1,6 +1,8 @@
 //! The row above a run: its verdict, and the three questions about it.
 
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::explore::FIND_BREAK;
+use faultline_engine::words::why::WHY;
+use faultline_engine::words::{Lang, Text};
 use faultline_lab::Command;
 use yew::prelude::*;
 
@@ -51,7 +53,7 @@ pub(crate) fn questions(state: &State, act: &Callback<Act>) -> Html {
             // A lesson's verdict has its own Why? button.
             if state.run().lesson_state().is_none() {
                 <button type="button" name="why" aria-keyshortcuts="w" disabled={is_off} title={is_off.then_some(NOTHING_BROKE.say(lang))}
-                    aria-pressed={is_open.to_string()} onclick={on_click(act, ask(Command::Why(String::new())))}>{ Ui::of(lang).why }</button>
+                    aria-pressed={is_open.to_string()} onclick={on_click(act, ask(Command::Why(String::new())))}>{ WHY.say(lang) }</button>
             }
             <ToWeakSpots />
             { comparison::button(state) }
@@ -69,5 +71,5 @@ pub(crate) fn settings_link(label: &str, act: &Callback<Act>) -> Html {
 }
 
 pub(crate) fn to_search(lang: Lang, act: &Callback<Act>, class: Option<&'static str>) -> Html {
-    html! { <button type="button" {class} name="search" onclick={on_click(act, ask(Command::BreakAny))}>{ Ui::of(lang).find_break }</button> }
+    html! { <button type="button" {class} name="search" onclick={on_click(act, ask(Command::BreakAny))}>{ FIND_BREAK.say(lang) }</button> }
 }

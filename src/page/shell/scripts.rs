@@ -2,12 +2,17 @@
 
 use faultline_engine::link::{self, End, LinkError};
 use faultline_engine::script::{Found, Halt, MOST_BYTES, Performance, Script, ScriptError, Unmet};
-use faultline_engine::words::{Lang, Ui, narrate};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{MoveError, PlayError, Timeline};
 use faultline_lessons::Lesson;
 
 use crate::page::player::run::Run;
 use crate::page::player::say;
+
+const LINK_DIFFERS: Text = Text::new(
+    "This run ends differently than when the link was made: this version of Faultline plays it differently.",
+    "此运行的结果与生成链接时不同：当前版本的 Faultline 行为有变化。",
+);
 
 /// A mistake in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -151,7 +156,7 @@ pub fn open_link(lang: Lang, fragment: &str) -> Result<Linked, String> {
         |halt: &Halt| say::placed(lang, (halt.line, 1), &why_halted(lang, &shared.text, halt));
     let Performance { timeline, error, .. } = lesson.script.play();
     let differs = shared.end.differs_from(&timeline);
-    let differs = differs.then(|| Ui::of(lang).link_differs.to_owned());
+    let differs = differs.then(|| LINK_DIFFERS.say(lang).to_owned());
     // Warn about another version only if the link lacks an ending to compare with.
     let other = if shared.end.seen.is_none() { other } else { None };
     if let Some(halt) = error {

@@ -6,6 +6,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use faultline_engine::words::Text;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, document_element, window};
@@ -13,6 +14,8 @@ use js_sys::Promise;
 use wasm_bindgen::JsValue;
 use yew::platform::spawn_local;
 use yew::scheduler::{self, Runnable};
+
+pub(crate) const ONE_MOMENT: Text = Text::new("One moment …", "请稍候……");
 
 #[derive(Clone, Copy)]
 pub(crate) enum Activity {

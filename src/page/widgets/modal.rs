@@ -1,10 +1,12 @@
 //! A native dialog: Esc closes it, and the focus returns to where it was.
 
-use faultline_engine::words::{Lang, Ui};
+use faultline_engine::words::{Lang, Text};
 use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 use super::icons::{Icon, icon};
+
+pub(crate) const CLOSE: Text = Text::new("Close", "关闭");
 
 #[derive(Properties, PartialEq)]
 pub struct ModalProps {
@@ -58,13 +60,12 @@ pub fn Modal(props: &ModalProps) -> Html {
             }
         })
     };
-    let ui = Ui::of(props.lang);
     html! {
         <dialog ref={node} class="sheet" aria-labelledby="sheet-title" onclose={closed} onclick={outside}>
             <div class="sheet-body">
                 <header class="sheet-head">
                     <h2 id="sheet-title">{ props.title.clone() }</h2>
-                    <button type="button" class="quiet" aria-label={ui.close} onclick={close}>{ icon(Icon::Close) }</button>
+                    <button type="button" class="quiet" aria-label={CLOSE.say(props.lang)} onclick={close}>{ icon(Icon::Close) }</button>
                 </header>
                 { props.children.clone() }
             </div>

@@ -13,6 +13,8 @@ use crate::explore::{Bounds, Fault, Faults, Happened, LeftOut, Progress, Way};
 #[allow(deprecated)]
 pub use super::compat::{bounds, broken, broken_without_time, holds, proved, states, unfinished};
 
+pub const FIND_BREAK: Text = Text::new("Find a way to break it", "寻找反例");
+
 pub fn fault_title(lang: Lang, fault: Fault) -> &'static str {
     match fault {
         Fault::Crash => Text::new("crash a process", "进程崩溃"),

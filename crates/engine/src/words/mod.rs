@@ -1,10 +1,9 @@
-//! The user-facing text in every language: the page's labels, and sentences about steps, events and laws.
+//! The user-facing text in every language: sentences about steps, events and laws.
 
 #[doc(hidden)]
 pub mod anomaly;
 pub mod compare;
 mod compat;
-pub mod diagram;
 pub mod experiment;
 pub mod explore;
 #[doc(hidden)]
@@ -28,13 +27,11 @@ pub mod terms;
 #[doc(hidden)]
 pub mod transcript;
 pub mod trials;
-pub mod ui;
 pub mod what_if;
 pub mod why;
 
 pub use faultline_kernel::text::{self, Lang, Text};
 use text::is_chinese;
-pub use ui::Ui;
 
 /// Puts values into a sentence that is given in both languages.
 #[doc(hidden)]

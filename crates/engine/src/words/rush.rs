@@ -4,8 +4,9 @@ use faultline_kernel::Span;
 use faultline_protocols::ledger::Cents;
 
 use super::explore::with_commas;
+use super::terms::PROTOCOL;
 use super::text::{Short, fill, labelled};
-use super::{Lang, Text, Ui, narrate};
+use super::{Lang, Text, narrate};
 use crate::measure::rush::{
     AT_ONCE, Counts, DotKind, Fault, FaultEffect, LONGEST_GAP, MOST_CUSTOMERS, MOST_FAULTS,
     OptionError, RushHour, RushRow,
@@ -141,7 +142,7 @@ pub fn changes(lang: Lang, plan: &RushHour, changes: &[Change]) -> String {
         }
         Change::Run(_, id) => {
             let title = narrate::protocol_title(lang, setup.entry.arena, id);
-            Some(labelled(lang, Ui::of(lang).protocol, title))
+            Some(labelled(lang, PROTOCOL.say(lang), title))
         }
         Change::Restart(after) => Some(fill(RESTART.say(lang), &[narrate::span(lang, *after)])),
         Change::Rules(_) | Change::Or(_) => None,

@@ -8,6 +8,10 @@ use faultline_protocols::glossary::{self, BUILT_IN, Glossary};
 
 use super::{Lang, Text};
 
+pub const PROTOCOL: Text = Text::new("Protocol", "协议");
+pub const GLOSSARY_TITLE: Text = Text::new("Glossary", "术语表");
+pub const NOT_MODELLED: Text = Text::new("What is not modelled", "模型未包含的内容");
+
 static GLOSSARY: OnceLock<Glossary> = OnceLock::new();
 
 /// Takes the glossary from `lessons.txt`.

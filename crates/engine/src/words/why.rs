@@ -12,6 +12,8 @@ use crate::explain::why::{Account, Link, Part};
 use crate::run::news;
 use crate::{By, Instruction, Timeline};
 
+pub const WHY: Text = Text::new("Why?", "为什么？");
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageWords {
     pub step: u32,

@@ -7,7 +7,7 @@ use faultline_engine::replay::{interference, played_out};
 use faultline_engine::script::Script;
 use faultline_engine::words::narrate::{news_of_run, setting, step_sentence, value};
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text, Ui, compare as say};
+use faultline_engine::words::{Lang, Text, compare as say};
 use faultline_pictures::scene::Scale;
 use faultline_protocols::Entry;
 use faultline_protocols::settings::{Setting, Value};
@@ -267,7 +267,7 @@ impl Job for Compare {
     }
 
     fn sheet(&self, lang: Lang, _: &Working) -> Sheet {
-        let mut sheet = Sheet::new(Ui::of(lang).side_by_side);
+        let mut sheet = Sheet::new("");
         sheet.wide = true;
         let sheet = sheet.asking([self.field(lang)]);
         let Some(compared) = &self.compared else { return sheet };

@@ -7,7 +7,7 @@ use faultline_engine::explain::lost::{Lost, WAYS};
 use faultline_engine::explain::what_if::{Stretch, Sweep};
 use faultline_engine::script::Script;
 use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Text, Ui, narrate, what_if as say};
+use faultline_engine::words::{Lang, Text, narrate, what_if as say};
 use litemap::LiteMap;
 
 use crate::ask::Shown;
@@ -161,7 +161,7 @@ impl Job for WhatIf {
             "The same faults, with one number changed. Drag a slider, and the run follows. A result holds for this run only.",
             "同样的故障，只改一个数字。拖动滑块，运行随之改变。结果只对这次运行成立。",
         );
-        let mut sheet = Sheet::new(Ui::of(lang).what_if);
+        let mut sheet = Sheet::new("");
         if let Some(lost) = &self.lost {
             self.lost(lang, lost, &mut sheet);
         }

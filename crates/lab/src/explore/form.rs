@@ -4,7 +4,8 @@ use faultline_engine::Timeline;
 use faultline_engine::explore::{
     Bounds, Fault, Team, can_click_twice, leaves_others, with_second_click,
 };
-use faultline_engine::words::{Lang, Text, Ui, explore as say};
+use faultline_engine::words::explore::FIND_BREAK;
+use faultline_engine::words::{Lang, Text, explore as say};
 use faultline_protocols::ledger::Law;
 
 use super::super::filled::Filled;
@@ -150,7 +151,7 @@ impl Job for Form {
             run: 0,
             primary: true,
         };
-        Sheet::new(Ui::of(lang).find_break)
+        Sheet::new(FIND_BREAK.say(lang))
             .saying(Tone::Quiet, gloss.say(lang))
             .asking(self.bounds(lang, &state.filled))
             .with(Block::Heading(Text::new("Faults to try", "要尝试的故障").say(lang).into()))

@@ -11,6 +11,7 @@ use faultline_engine::judge::Judge;
 use faultline_engine::own_code::grid::untested;
 use faultline_engine::words::explore::{progress, round};
 use faultline_engine::words::survey::{self as say, LawRow, Standing};
+use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text, grid};
 use faultline_engine::{Script, Timeline};
 use faultline_protocols::ledger::Law;
@@ -40,7 +41,6 @@ const SEARCHING: Text = Text::new("Searching …", "正在搜索……");
 const PAUSED: Text = Text::new("Search paused", "搜索已暂停");
 const PAUSE: Text = Text::new("Pause or resume", "暂停或继续");
 const STOP: Text = Text::new("Stop here", "停止搜索");
-const WHY: Text = Text::new("Why?", "为什么？");
 /// After this many milliseconds, the sheet explains how to finish sooner.
 const LONG_MS: f64 = 20_000.0;
 

@@ -1,7 +1,7 @@
 //! What is still to come: messages in flight and running timers.
 
 use faultline_engine::words::Text;
-use faultline_engine::words::diagram::fill;
+use faultline_engine::words::text::fill;
 use faultline_engine::{Instruction, Trigger};
 use faultline_kernel::{Action, InFlight, NodeId, Refusal, Span};
 use faultline_protocols::simulation::FlightView;
@@ -11,6 +11,11 @@ use super::arrows::{door, route};
 use super::labels::Label;
 use super::route::Route;
 use super::track::duration;
+use super::wording::{ARRIVES_IN, MESSAGE};
+
+/// Placeholders: node, title, name in scripts, time left.
+const TIMER: Text = Text::new("{}: {} (timer {}), in {}", "{}：{}（定时器 {}），还剩 {}");
+const REQUEST: Text = Text::new("a request comes", "请求到来");
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
@@ -126,10 +131,10 @@ fn running(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
         let up = world.health(node) == Some(faultline_protocols::simulation::Health::Up);
         world.timers(node).into_iter().map(move |timer| {
             let left = duration(timer.remaining);
-            let title = plan.words.phrase(&timer.title);
+            let title = plan.phrase(&timer.title);
             TimerTick {
                 node,
-                name: fill(plan.words.timer, &[plan.name(node), &title, &timer.name, &left]),
+                name: fill(TIMER.say(plan.lang), &[plan.name(node), &title, &timer.name, &left]),
                 title,
                 timer: timer.name,
                 fire: timer.fire,
@@ -154,12 +159,12 @@ fn begins(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
         };
         let command = commands.get(usize::from(*nth))?;
         let (node, text) = (command.node, &command.text);
-        let label = plan.words.phrase(&plan.timeline.world().command_label(*nth));
+        let label = plan.phrase(&plan.timeline.world().command_label(*nth));
         Some(TimerTick {
             node,
             name: format!("{} · {label}", plan.name(node)),
             timer: text.clone(),
-            title: plan.words.request.to_owned(),
+            title: REQUEST.say(plan.lang).to_owned(),
             fire: Action::Command(*nth),
             held: None,
             remaining: *remaining,
@@ -174,9 +179,8 @@ fn flight(plan: &Plan<'_>, view: FlightView, number: u32, x: f64, nth: usize) ->
     let (from, to) = (plan.frame.line(view.at.from), plan.frame.line(view.at.to));
     let (start, here) = (plan.track.x(line.sent as usize), plan.track.end());
     let part = if x > start { (here - start) / (x - start) } else { 1.0 };
-    let words = plan.words;
     let said = [plan.name(view.at.from), plan.name(view.at.to), &view.text];
-    let left = fill(words.arrives_in, &[&duration(view.remaining)]);
+    let left = fill(ARRIVES_IN.say(plan.lang), &[&duration(view.remaining)]);
     let may_wait = nth < DETAILED && view.remaining.is_zero();
     let door = may_wait.then(|| door(plan, line, plan.position)).flatten();
     let is_at_cut = plan.world.cuts().contains(&(line.from, line.to));
@@ -189,7 +193,7 @@ fn flight(plan: &Plan<'_>, view: FlightView, number: u32, x: f64, nth: usize) ->
         route: route(plan, line, end),
         is_at_cut,
         colour: plan.colour_of_message(line),
-        short: words.phrase(&view.short),
+        short: plan.phrase(&view.short),
         is_drawn: plan.has_lanes(line)
             && (view.deliverable.is_ok() || !plan.track.repeats.has(line.sent as usize)),
         sent: line.sent as usize,
@@ -202,7 +206,7 @@ fn flight(plan: &Plan<'_>, view: FlightView, number: u32, x: f64, nth: usize) ->
         now: (here, from + (to - from) * part),
         end: (x, to),
         label: None,
-        name: format!("{} · {left}", fill(words.message, &said)),
+        name: format!("{} · {left}", fill(MESSAGE.say(plan.lang), &said)),
         text: view.text,
         gloss: view.gloss,
     })

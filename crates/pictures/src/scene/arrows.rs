@@ -1,7 +1,7 @@
 //! Messages that have arrived or were lost.
 
 use faultline_engine::words::Text;
-use faultline_engine::words::diagram::fill;
+use faultline_engine::words::text::fill;
 use faultline_engine::{Index, MessageLine};
 use faultline_kernel::{Action, Fate, NodeId, Span};
 
@@ -9,6 +9,14 @@ use super::Plan;
 use super::labels::Label;
 use super::lettering::Rank;
 use super::route::Route;
+use super::wording::MESSAGE;
+
+/// A terse message with its meaning, as in `EN (miss)`.
+const GLOSSED: Text = Text::new("{} ({})", "{}（{}）");
+const ARRIVED: Text = Text::new("arrived", "已送达");
+const DROPPED: Text = Text::new("lost on its way", "途中丢失");
+const NOBODY_THERE: Text = Text::new("lost: the receiver had crashed", "丢失：接收方已崩溃");
+const AT_A_CUT: Text = Text::new("lost: the link was cut", "丢失：链路已断开");
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
@@ -93,20 +101,21 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
     let (sent, fate) = (line.sent as usize, arrival.fate);
     let (from, to) = (plan.frame.line(line.from), plan.frame.line(line.to));
     let way = if matches!(fate, Fate::Handled | Fate::NobodyThere) { 1.0 } else { LOST_AT };
-    let words = plan.words;
     let became = match fate {
-        Fate::Handled => words.arrived,
-        Fate::Dropped => words.dropped,
-        Fate::NobodyThere => words.nobody_there,
-        Fate::AtACut => words.at_a_cut,
+        Fate::Handled => ARRIVED.say(plan.lang),
+        Fate::Dropped => DROPPED.say(plan.lang),
+        Fate::NobodyThere => NOBODY_THERE.say(plan.lang),
+        Fate::AtACut => AT_A_CUT.say(plan.lang),
     };
-    let glossed = arrival.gloss.and_then(|gloss| words.glossed(&arrival.text, gloss));
+    let meaning = arrival.gloss.map(|gloss| gloss.say(plan.lang)).filter(|text| !text.is_empty());
+    let glossed =
+        meaning.map(|meaning| fill(GLOSSED.say(plan.lang), &[arrival.text.trim_end(), meaning]));
     let said =
         [plan.name(line.from), plan.name(line.to), glossed.as_ref().unwrap_or(&arrival.text)];
     let end = (plan.track.x(step), from + (to - from) * way);
     let door = (way == 1.0).then(|| door(plan, line, step)).flatten();
     let (short, took) =
-        (words.phrase(&arrival.short), plan.index.time(step).minus(plan.index.time(sent)));
+        (plan.phrase(&arrival.short), plan.index.time(step).minus(plan.index.time(sent)));
     let is_late = fate == Fate::Handled && door.is_none() && took >= LATE;
     let breaks =
         plan.index.breaks().iter().any(|(law, at)| *at as usize == step && !law.is_of_the_end);
@@ -133,7 +142,7 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
         label: None,
         text: arrival.text.clone(),
         gloss: arrival.gloss,
-        name: format!("{} · {became}", fill(words.message, &said)),
+        name: format!("{} · {became}", fill(MESSAGE.say(plan.lang), &said)),
     })
 }
 

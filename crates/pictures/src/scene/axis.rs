@@ -1,12 +1,18 @@
 //! The time axis, with the flags of broken laws.
 
-use faultline_engine::words::diagram::fill;
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
 use faultline_kernel::Span;
 use faultline_protocols::ledger::Law;
 
 use super::labels::{Face, LINE, Label, Placer, Rect, width};
 use super::track::{LONG, clock, duration, is_busy};
+use super::wording::{LAW_BROKEN, STEP_AT};
 use super::{KeyBadge, Plan};
+
+/// Placeholders: duration, number of steps.
+const FOLDED: Text = Text::new("{} · {} steps", "{} · {} 步");
+const START_AT: Text = Text::new("Start, at {}", "起点，时刻 {}");
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tick {
@@ -61,7 +67,7 @@ const BELOW: f64 = 12.0;
 
 /// Lays out the visible steps, and the long waits and folds between them.
 pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
-    let (track, words) = (&plan.track, plan.words);
+    let track = &plan.track;
     let mut placer = Placer::default();
     let mut write = |text: &str, x: f64, margin: f64| {
         let w = width(text, Face::Sans) + 4.0;
@@ -86,7 +92,7 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
                 || is_busy(plan.index.posting_changes(), before, step);
             let is_opaque = hides_bars && !plan.frame.is_strip
                 || is_busy(plan.index.health_changes(), before, step);
-            let text = || fill(words.folded, &[&duration(waited), &hidden.to_string()]);
+            let text = || fill(FOLDED.say(plan.lang), &[&duration(waited), &hidden.to_string()]);
             let is_repeat = (before + 1..step).all(|step| track.repeats.has(step));
             let label = (hidden >= MANY && w >= 32.0 && !is_repeat && !plan.frame.is_strip)
                 .then(|| write(&text(), x, 8.0))
@@ -94,8 +100,8 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
             breaks.push(Break { step, hidden, x, w, is_repeat, is_opaque, label });
         }
         let name = match step {
-            0 => fill(words.start, &[&clock(words.lang, time)]),
-            _ => fill(words.step, &[&step.to_string(), &clock(words.lang, time)]),
+            0 => fill(START_AT.say(plan.lang), &[&clock(plan.lang, time)]),
+            _ => fill(STEP_AT.say(plan.lang), &[&step.to_string(), &clock(plan.lang, time)]),
         };
         ticks.push(Tick { step, x, from, label: None, name });
         let is_key = step == 0 || plan.rank(step) == super::Rank::Key;
@@ -152,13 +158,13 @@ pub(super) fn flags(plan: &Plan<'_>, badges: &[KeyBadge]) -> Vec<Flag> {
         }
     }
     for flag in flags.iter_mut().rev() {
-        let breaches: Vec<_> = flag.laws.iter().map(|law| plan.words.breach(*law)).collect();
+        let breaches: Vec<_> = flag.laws.iter().map(|law| law.breach.say(plan.lang)).collect();
         let text = breaches.join(" · ");
         flag.label = badges
             .iter()
             .find(|badge| badge.step == flag.step)
             .and_then(|badge| badge.label.clone());
-        flag.name = fill(plan.words.summary_break, &[&flag.step.to_string(), &text]);
+        flag.name = fill(LAW_BROKEN.say(plan.lang), &[&flag.step.to_string(), &text]);
     }
     flags
 }

@@ -28,7 +28,7 @@ pub struct KeyBadge {
 }
 
 pub(super) fn badges(plan: &Plan<'_>, items: &Items) -> Vec<KeyBadge> {
-    let (run, lang) = (plan.timeline, plan.words.lang);
+    let (run, lang) = (plan.timeline, plan.lang);
     let mut badges = Vec::new();
     let tell = |moment: &KeyMoment| NumberedSentence {
         step: moment.step,

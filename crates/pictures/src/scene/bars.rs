@@ -3,7 +3,7 @@
 
 use faultline_engine::News;
 use faultline_engine::words::Text;
-use faultline_engine::words::diagram::fill;
+use faultline_engine::words::text::fill;
 use faultline_kernel::NodeId;
 use faultline_protocols::dialect::Dialect;
 use faultline_protocols::ledger::PaymentId;
@@ -160,6 +160,29 @@ fn join(bars: &mut Vec<Bar>, bar: Bar) {
 const WRITTEN_BY: Text = Text::new("written by {}", "由 {} 写入");
 const BOTH_ON: Text = Text::new("two on #{}", "同时处理 #{}");
 const LEADER: Text = Text::new("leader", "领导者");
+const ON_RECORD: Text = Text::new("holder: {}", "登记的持有者：{}");
+pub(super) const BELIEVES: Text = Text::new("believes it holds the lock", "自认为持有锁");
+pub(super) const BELIEVES_SHORT: Text = Text::new("believes", "自认为持有");
+const BUT_ON_RECORD: Text = Text::new("believes, but {} has the lock", "自认为持有，但登记的是 {}");
+const BUT_NOBODY: Text = Text::new("believes, but the lock is free", "自认为持有，但已无登记");
+const BUT_ALSO: Text = Text::new("believes, but so does {}", "自认为持有，但 {} 也这么认为");
+const BUT_LEASE_OVER: Text =
+    Text::new("believes, but its lease is over", "自认为持有，但租约已到期");
+const BELIEVES_BUT: Text = Text::new("believes, wrongly", "误以为仍持锁");
+const IN_DOUBT: Text = Text::new("in doubt", "未决");
+const RESERVED: Text = Text::new("reserved", "已冻结");
+const UNDOABLE: Text = Text::new("can still undo", "仍可回滚");
+const WORKS_ON: Text = Text::new("works on {}", "正在处理 {}");
+const BOTH_WORK_ON: Text = Text::new("works on {}, and so does {}", "正在处理 {}，{} 也在处理");
+const LEADS_SHORT: Text = Text::new("term {}", "任期 {}");
+/// Placeholders: leader, term.
+const LEADS: Text = Text::new("{} leads term {}", "{} 领导任期 {}");
+const BUT_REPLACED: Text = Text::new(
+    "leads term {}, but {} has taken over",
+    "仍自认为是领导者（任期 {}），实际已被 {} 取代",
+);
+/// Placeholders: a stale balance, the node that has a different one, and that node's balance.
+const BUT_HAS: Text = Text::new("{}, but {} has {}", "{}，但 {} 是 {}");
 /// The height of a follower's bar, which has only its leader's colour.
 const FOLLOWER: f64 = 3.0;
 
@@ -181,11 +204,11 @@ fn bar(
     let mut texts = said(plan, holder, says);
     // A claim's shortest text does not show that the claim is wrong, so add a marker.
     if let ClaimStatus::BothWorkOn(task, _) = says {
-        texts.insert(1, fill(BOTH_ON.say(plan.words.lang), &[task.to_string()]));
+        texts.insert(1, fill(BOTH_ON.say(plan.lang), &[task.to_string()]));
         texts[2].push('!');
     } else if kind == BarKind::Doubt {
         let short = texts.pop().unwrap_or_default();
-        texts.extend(WRONG.map(|text| fill(text.say(plan.words.lang), &[&short])));
+        texts.extend(WRONG.map(|text| fill(text.say(plan.lang), &[&short])));
     }
     let expected = until.is_none().then(|| expected(plan, kind, lane)).flatten();
     let bar = Bar {
@@ -204,14 +227,10 @@ fn bar(
 
 /// Returns a bar's candidate labels, longest first.
 fn said(plan: &Plan<'_>, holder: NodeId, says: ClaimStatus) -> Vec<String> {
-    let words = plan.words;
     let name = |node| plan.name(node);
     let dialect = plan.timeline.world().dialect();
     let of_term = |text: &str, values: &[&str]| {
-        fill(
-            &text.replace(Dialect::PLAIN.term.say(words.lang), dialect.term.say(words.lang)),
-            values,
-        )
+        fill(&text.replace(Dialect::PLAIN.term.say(plan.lang), dialect.term.say(plan.lang)), values)
     };
     let says = match (says, dialect.unguarded) {
         (ClaimStatus::Believes, Some(order)) => ClaimStatus::WorksOn(order),
@@ -223,46 +242,62 @@ fn said(plan: &Plan<'_>, holder: NodeId, says: ClaimStatus) -> Vec<String> {
     };
     match says {
         ClaimStatus::OnRecord => {
-            let record = dialect.unguarded.map_or(words.on_record, |_| WRITTEN_BY.say(words.lang));
+            let record =
+                dialect.unguarded.map_or(ON_RECORD.say(plan.lang), |_| WRITTEN_BY.say(plan.lang));
             vec![fill(record, &[name(holder)]), name(holder).to_owned()]
         }
-        ClaimStatus::Believes => vec![words.believes.to_owned(), words.believes_short.to_owned()],
+        ClaimStatus::Believes => {
+            vec![BELIEVES.say(plan.lang).to_owned(), BELIEVES_SHORT.say(plan.lang).to_owned()]
+        }
         ClaimStatus::BelievesBut(but) => {
             let full = match but {
-                Contradiction::OnRecord(other) => fill(words.but_on_record, &[name(other)]),
-                Contradiction::Nobody => words.but_nobody.to_owned(),
-                Contradiction::Also(other) => fill(words.but_also, &[name(other)]),
-                Contradiction::LeaseOver => words.but_lease_over.to_owned(),
+                Contradiction::OnRecord(other) => {
+                    fill(BUT_ON_RECORD.say(plan.lang), &[name(other)])
+                }
+                Contradiction::Nobody => BUT_NOBODY.say(plan.lang).to_owned(),
+                Contradiction::Also(other) => fill(BUT_ALSO.say(plan.lang), &[name(other)]),
+                Contradiction::LeaseOver => BUT_LEASE_OVER.say(plan.lang).to_owned(),
             };
-            vec![full, words.believes_but.to_owned(), words.believes_short.to_owned()]
+            vec![
+                full,
+                BELIEVES_BUT.say(plan.lang).to_owned(),
+                BELIEVES_SHORT.say(plan.lang).to_owned(),
+            ]
         }
-        ClaimStatus::InDoubt => vec![words.in_doubt.to_owned()],
-        ClaimStatus::Reserved => vec![words.reserved.to_owned()],
-        ClaimStatus::Undoable => vec![words.undoable.to_owned()],
+        ClaimStatus::InDoubt => vec![IN_DOUBT.say(plan.lang).to_owned()],
+        ClaimStatus::Reserved => vec![RESERVED.say(plan.lang).to_owned()],
+        ClaimStatus::Undoable => vec![UNDOABLE.say(plan.lang).to_owned()],
         ClaimStatus::WorksOn(task) => {
-            vec![fill(words.works_on, &[task.to_string()]), format!("#{task}")]
+            vec![fill(WORKS_ON.say(plan.lang), &[task.to_string()]), format!("#{task}")]
         }
         ClaimStatus::BothWorkOn(task, other) => {
             let task = task.to_string();
-            vec![fill(words.both_work_on, &[task.as_str(), name(other)]), format!("#{task}")]
+            vec![
+                fill(BOTH_WORK_ON.say(plan.lang), &[task.as_str(), name(other)]),
+                format!("#{task}"),
+            ]
         }
         ClaimStatus::Leads(term) => {
             let term = term.to_string();
-            let leader = LEADER.say(words.lang);
-            let with_term = format!("{leader} · {}", of_term(words.leads_short, &[&term]));
-            vec![of_term(words.leads, &[name(holder), &term]), with_term, leader.to_owned()]
+            let leader = LEADER.say(plan.lang);
+            let with_term = format!("{leader} · {}", of_term(LEADS_SHORT.say(plan.lang), &[&term]));
+            vec![
+                of_term(LEADS.say(plan.lang), &[name(holder), &term]),
+                with_term,
+                leader.to_owned(),
+            ]
         }
         ClaimStatus::Replaced(term, other) => {
             let term = term.to_string();
             vec![
-                of_term(words.but_replaced, &[&term, name(other)]),
-                of_term(words.leads_short, &[&term]),
+                of_term(BUT_REPLACED.say(plan.lang), &[&term, name(other)]),
+                of_term(LEADS_SHORT.say(plan.lang), &[&term]),
             ]
         }
         ClaimStatus::Shows(balance) => vec![balance.to_string()],
         ClaimStatus::ShowsBut(balance, original) => {
             let (balance, original) = (balance.to_string(), original.to_string());
-            vec![fill(words.but_has, &[&balance, name(holder), &original]), balance]
+            vec![fill(BUT_HAS.say(plan.lang), &[&balance, name(holder), &original]), balance]
         }
     }
 }

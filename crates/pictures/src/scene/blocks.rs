@@ -85,7 +85,7 @@ fn block(
     let (x, end) = (plan.track.x(steps.0), plan.track.x(steps.1));
     let area =
         Rect { x, y: plan.frame.bar(node), w: (end - x).max(4.0), h: plan.frame.bar_height() };
-    let name = labelled(plan.words.lang, plan.name(node), &texts[0]);
+    let name = labelled(plan.lang, plan.name(node), &texts[0]);
     LaneBlock { kind, node, steps, area, label: None, name, texts }
 }
 
@@ -102,7 +102,7 @@ fn has_ended(plan: &Plan<'_>) -> bool {
 }
 
 fn of_fault(plan: &Plan<'_>, fault: &ShownFault) -> Vec<LaneBlock> {
-    let (run, lang) = (plan.timeline, plan.words.lang);
+    let (run, lang) = (plan.timeline, plan.lang);
     let end = |link| fault.end(run, link).filter(|end| *end <= plan.position);
     let lasting = |kind, node, end: Option<usize>, full: &str, word: &str| {
         let last = end.unwrap_or(plan.position);
@@ -208,6 +208,6 @@ fn answer(plan: &Plan<'_>, step: usize) -> Option<String> {
     let mut replies = ends.flat_map(|(at, _)| plan.index.sent_between(at as usize, at as usize));
     match replies.find(|number| messages[*number].to == requests[0].from) {
         Some(reply) => plan.short(reply),
-        None => is_lost.then(|| NO_ANSWER.say(plan.words.lang).to_owned()),
+        None => is_lost.then(|| NO_ANSWER.say(plan.lang).to_owned()),
     }
 }

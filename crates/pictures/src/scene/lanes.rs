@@ -1,14 +1,16 @@
 //! Lanes: the nodes, their state now, and when they were down or paused.
 
 use faultline_engine::Timeline;
-use faultline_engine::words::diagram::{diagram, fill};
-use faultline_engine::words::{Lang, Text};
+use faultline_engine::words::stage::CRASHED;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::{NodeId, Rate};
 use faultline_protocols::card::Machine;
 use faultline_protocols::simulation::Health;
 
 use super::digits::decimal;
 use super::labels::{Face, Rect, shorten, width};
+use super::wording::PAUSED;
 use super::{BlockKind, LaneBlock, Plan};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -75,14 +77,14 @@ pub(super) fn lanes(plan: &Plan<'_>) -> Vec<Lane> {
 fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
     let world = &plan.world;
     let (health, rate) = (world.health(node)?, world.world().node(node)?.rate);
-    let (words, frame) = (plan.words, plan.frame);
+    let frame = plan.frame;
     let state = match health {
         Health::Up => None,
-        Health::Paused => Some(words.paused),
-        Health::Down => Some(words.crashed),
+        Health::Paused => Some(PAUSED.say(plan.lang)),
+        Health::Down => Some(CRASHED.say(plan.lang)),
     };
     let badge = (state.is_none() && !frame.is_strip).then(|| world.badge(node)).flatten();
-    let badge = badge.map(|badge| words.phrase(&badge));
+    let badge = badge.map(|badge| plan.phrase(&badge));
     let badge = badge.as_deref().or(state).unwrap_or_default();
     let room = if frame.gutter > 0.0 { frame.gutter - frame.indent() } else { f64::MAX };
     Some(Lane {
@@ -107,7 +109,7 @@ pub(super) fn lasting_role(run: &Timeline, node: NodeId, lang: Lang) -> Option<S
     else {
         return None;
     };
-    Some(diagram(lang).phrase(&run.branch().world(0).card(node)?.role?))
+    Some(narrate::phrase(lang, &run.branch().world(0).card(node)?.role?))
 }
 
 /// Returns the role to show below a lane's name, if it fits.
@@ -119,22 +121,25 @@ fn role(plan: &Plan<'_>, node: NodeId, room: f64) -> Option<String> {
     if !is_told || !plan.frame.has(node) || plan.frame.is_strip || plan.frame.note().is_none() {
         return None;
     }
-    lasting_role(plan.timeline, node, plan.words.lang)
+    lasting_role(plan.timeline, node, plan.lang)
         .filter(|role| width(role, Face::Sans) <= room + super::frame::MARGIN)
 }
 
 const ONE_CUT: Text = Text::new("1 cut", "1 处断开");
 const CUTS: Text = Text::new("{} cuts", "{} 处断开");
+const CLOCK_RATE: Text = Text::new("clock ×{}", "时钟 ×{}");
+const CUT_TO: Text = Text::new("cut → {}", "已断 → {}");
 
 /// Names a node's clock rate and cuts. Cuts whose names do not fit into `room` are counted.
 fn notes(plan: &Plan<'_>, node: NodeId, rate: Rate, room: f64) -> String {
-    let skewed = (rate != Rate::TRUE).then(|| fill(plan.words.clock_rate, &[&factor(rate)]));
+    let skewed = (rate != Rate::TRUE).then(|| fill(CLOCK_RATE.say(plan.lang), &[&factor(rate)]));
     let cuts = plan.world.cuts().into_iter().filter(|(from, _)| *from == node);
-    let mut cuts: Vec<_> = cuts.map(|(_, to)| fill(plan.words.cut_to, &[plan.name(to)])).collect();
+    let mut cuts: Vec<_> =
+        cuts.map(|(_, to)| fill(CUT_TO.say(plan.lang), &[plan.name(to)])).collect();
     let all = |cuts: &[String]| [cuts, skewed.as_slice()].concat().join(" · ");
     if !cuts.is_empty() && width(&all(&cuts), Face::Sans) > room {
         let counted = if cuts.len() == 1 { ONE_CUT } else { CUTS };
-        cuts = vec![fill(counted.say(plan.words.lang), &[cuts.len().to_string()])];
+        cuts = vec![fill(counted.say(plan.lang), &[cuts.len().to_string()])];
     }
     shorten(&all(&cuts), Face::Sans, room).unwrap_or_default()
 }

@@ -2,7 +2,8 @@
 
 use faultline_engine::By;
 use faultline_engine::run::partition::{self, Partition};
-use faultline_engine::words::diagram::fill;
+use faultline_engine::words::stage::CLOCK;
+use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Text, stage};
 use faultline_kernel::{Action, InFlight, Jump, NodeId, Span};
 use faultline_protocols::Role;
@@ -12,9 +13,22 @@ use faultline_protocols::simulation::{Event, StepRecord};
 use super::labels::Label;
 use super::lanes::factor;
 use super::track::duration;
+use super::wording::STEP_AT;
 use super::{Arrow, Flight, Plan, Rank};
 
 const LOST: Text = Text::new("lost", "丢失");
+const ON_DISK: Text = Text::new("{} (on disk)", "{}（已落盘）");
+const BY_HAND: Text = Text::new("by hand", "手动");
+pub(super) const CRASH: Text = Text::new("crash", "崩溃");
+const ABOUT_TO_CRASH: Text = Text::new("about to crash", "即将崩溃");
+const RESTART: Text = Text::new("restart", "重启");
+const PAUSE: Text = Text::new("pause", "暂停");
+const RESUME: Text = Text::new("resume", "恢复");
+const CLOCK_SKEW: Text = Text::new("clock ×{}", "时钟 ×{}");
+const CUT: Text = Text::new("cut → {}", "断开 → {}");
+const HEAL: Text = Text::new("heal → {}", "恢复连接 → {}");
+const DELAYED: Text = Text::new("{} later", "延迟 {}");
+const DOUBLED: Text = Text::new("duplicated", "已重复");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
@@ -140,7 +154,7 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
         Some(_) if step + 1 < partition::gesture(log, step).end && !is_wrong => return None,
         Some((cuts, Partition([smaller, _]))) => {
             let said = if cuts { stage::PARTITION } else { stage::RECONNECT };
-            (MarkKind::Link, Ok(smaller[0]), Some(said.say(plan.words.lang).to_lowercase()))
+            (MarkKind::Link, Ok(smaller[0]), Some(said.say(plan.lang).to_lowercase()))
         }
     };
     let lanes = node.map_or_else(|at| [at.from, at.to], |node| [node; 2]);
@@ -159,19 +173,19 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     let is_customer = node.is_ok_and(|it| plan.timeline.world().role(it) == Some(Role::Gateway));
     let is_durable = record.forced && !is_customer && !record.events.is_empty();
     let on_disk = match &said {
-        Some(said) if is_durable => Some(fill(plan.words.on_disk, &[said])),
+        Some(said) if is_durable => Some(fill(ON_DISK.say(plan.lang), &[said])),
         _ => None,
     };
     // A coordinator's write is the decision itself.
     let decides = node.is_ok_and(|it| plan.machines.get(it.index()) == Some(&Machine::Coordinator));
-    let last = record.events.iter().skip(1).last().map(|it| it.label().say(plan.words.lang));
+    let last = record.events.iter().skip(1).last().map(|it| it.label().say(plan.lang));
     let named = message
         .and_then(|number| Some(format!("“{}” {}", plan.short(number as usize)?, said.as_ref()?)));
     let decision = if decides { on_disk.clone() } else { None };
     let texts = [named, decision, said.clone(), last.map(str::to_owned)];
     let (texts, said) = (texts.into_iter().flatten().collect(), on_disk.or(said));
-    let time = super::clock(plan.words.lang, plan.index.time(step));
-    let mut name = fill(plan.words.step, &[&step.to_string(), &time]);
+    let time = super::clock(plan.lang, plan.index.time(step));
+    let mut name = fill(STEP_AT.say(plan.lang), &[&step.to_string(), &time]);
     for part in [Some(step_description(plan, &record)), said]
         .into_iter()
         .flatten()
@@ -181,7 +195,7 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
         name.push_str(&part);
     }
     if by_hand {
-        name.push_str(&format!(" · {}", plan.words.by_hand));
+        name.push_str(&format!(" · {}", BY_HAND.say(plan.lang)));
     }
 
     Some(Mark {
@@ -210,59 +224,64 @@ fn mark_content(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
     if record.crashed_mid_step().is_none() {
         return Some((kind, at, said));
     }
-    let said: Vec<String> = said.into_iter().chain([plan.words.crash.into()]).collect();
+    let said: Vec<String> = said.into_iter().chain([CRASH.say(plan.lang).into()]).collect();
     Some((MarkKind::Crash, at, Some(said.join(" · "))))
 }
 
 fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
-    let words = plan.words;
     let to = |node: NodeId| [plan.name(node).to_string()];
     let fault = |kind, node, said: String| Some((kind, Ok(node), Some(said)));
     match record.step.action {
-        Action::Drop(at) => Some((MarkKind::Message, Err(at), Some(LOST.say(words.lang).into()))),
+        Action::Drop(at) => Some((MarkKind::Message, Err(at), Some(LOST.say(plan.lang).into()))),
         Action::Elapse => None,
         Action::Deliver(at) => {
             record.rule.map(|_| (MarkKind::Handled, Ok(at.to), events(plan, record)))
         }
         Action::Fire { node, .. } => {
             let said = events(plan, record)
-                .or_else(|| record.fired.as_ref().map(|timer| words.phrase(&timer.title())));
+                .or_else(|| record.fired.as_ref().map(|timer| plan.phrase(&timer.title())));
             Some((MarkKind::Fired, Ok(node), said))
         }
         Action::Command(_) => {
             let said =
-                events(plan, record).or_else(|| Some(words.phrase(record.submitted.as_ref()?)));
+                events(plan, record).or_else(|| Some(plan.phrase(record.submitted.as_ref()?)));
             Some((MarkKind::Asked, Ok(record.node?), said))
         }
-        Action::Crash { node, .. } => fault(MarkKind::Crash, node, words.crash.into()),
+        Action::Crash { node, .. } => fault(MarkKind::Crash, node, CRASH.say(plan.lang).into()),
         Action::CrashSending { node, .. } => {
-            fault(MarkKind::Clock, node, words.about_to_crash.into())
+            fault(MarkKind::Clock, node, ABOUT_TO_CRASH.say(plan.lang).into())
         }
-        Action::Restart(node) => fault(MarkKind::Start, node, words.restart.into()),
-        Action::Pause(node) => fault(MarkKind::Pause, node, words.pause.into()),
-        Action::Resume(node) => fault(MarkKind::Start, node, words.resume.into()),
+        Action::Restart(node) => fault(MarkKind::Start, node, RESTART.say(plan.lang).into()),
+        Action::Pause(node) => fault(MarkKind::Pause, node, PAUSE.say(plan.lang).into()),
+        Action::Resume(node) => fault(MarkKind::Start, node, RESUME.say(plan.lang).into()),
         Action::Jump(node, jump) => {
-            fault(MarkKind::Clock, node, fill(words.clock_jump, &[&jump_text(jump)]))
+            fault(MarkKind::Clock, node, fill(CLOCK.say(plan.lang), &[&jump_text(jump)]))
         }
         Action::Skew(node, rate) => {
-            fault(MarkKind::Clock, node, fill(words.clock_skew, &[&factor(rate)]))
+            fault(MarkKind::Clock, node, fill(CLOCK_SKEW.say(plan.lang), &[&factor(rate)]))
         }
-        Action::Cut(a, b) => {
-            fault(MarkKind::Link, a, fill(words.cut, &to(b).each_ref().map(|s| s.as_str())))
-        }
-        Action::Heal(a, b) => {
-            fault(MarkKind::Link, a, fill(words.heal, &to(b).each_ref().map(|s| s.as_str())))
-        }
+        Action::Cut(a, b) => fault(
+            MarkKind::Link,
+            a,
+            fill(CUT.say(plan.lang), &to(b).each_ref().map(|s| s.as_str())),
+        ),
+        Action::Heal(a, b) => fault(
+            MarkKind::Link,
+            a,
+            fill(HEAL.say(plan.lang), &to(b).each_ref().map(|s| s.as_str())),
+        ),
         Action::Delay(at, by) if at.is_every() => {
             let said = if by.is_zero() { stage::FAST_TO } else { stage::SLOW_TO };
-            let said = fill(said.say(words.lang), &to(at.to));
+            let said = fill(said.say(plan.lang), &to(at.to));
             fault(MarkKind::Link, at.from, said.to_lowercase())
         }
         Action::Delay(at, by) => {
-            let said = fill(words.delayed, &[&duration(by)]);
+            let said = fill(DELAYED.say(plan.lang), &[&duration(by)]);
             Some((MarkKind::Message, Err(at), Some(said)))
         }
-        Action::Duplicate(at) => Some((MarkKind::Message, Err(at), Some(words.doubled.into()))),
+        Action::Duplicate(at) => {
+            Some((MarkKind::Message, Err(at), Some(DOUBLED.say(plan.lang).into())))
+        }
     }
 }
 
@@ -277,18 +296,16 @@ pub(super) fn jump_text(jump: Jump) -> String {
 
 /// Joins the labels of a step's events. Returns `None` if there are no events.
 fn events(plan: &Plan<'_>, record: &StepRecord) -> Option<String> {
-    let verbs: Vec<_> =
-        record.events.iter().map(|event| event.label().say(plan.words.lang)).collect();
+    let verbs: Vec<_> = record.events.iter().map(|event| event.label().say(plan.lang)).collect();
     (!verbs.is_empty()).then(|| verbs.join(" · "))
 }
 
 /// Names a step's node, and the rule that ran or the timer that fired.
 fn step_description(plan: &Plan<'_>, record: &StepRecord) -> String {
-    let words = plan.words;
     let node = record.node.map_or("", |node| plan.name(node));
     match (&record.fired, record.rule) {
-        (Some(timer), _) => fill(words.timer_ended, &[node, &words.phrase(&timer.title())]),
-        (None, Some(rule)) => fill(words.ran, &[node, rule]),
+        (Some(timer), _) => labelled(plan.lang, node, &plan.phrase(&timer.title())),
+        (None, Some(rule)) => labelled(plan.lang, node, rule),
         (None, None) => node.to_string(),
     }
 }

@@ -34,6 +34,7 @@ mod states;
 mod story;
 mod strip;
 mod track;
+pub mod wording;
 
 #[cfg(test)]
 mod tests;
@@ -65,7 +66,8 @@ pub use track::{Ahead, Track, duration, moment};
 pub use track::{Zoom, clock};
 
 use faultline_engine::Timeline;
-use faultline_engine::words::diagram::fill;
+use faultline_engine::words::Text;
+use faultline_engine::words::text::fill;
 use faultline_kernel::{NodeId, Span};
 use faultline_protocols::simulation::Simulation;
 
@@ -76,6 +78,14 @@ use lettering::Items;
 use plan::Plan;
 use states::LaneStates;
 use story::Story;
+use wording::LAW_BROKEN;
+
+/// The summary for screen readers. Placeholders: step, time, messages under way, timers.
+const SUMMARY: Text = Text::new(
+    "After step {}, at {}. Messages under way: {}. Timers running: {}.",
+    "第 {} 步之后，时刻 {}。{} 条消息在途，{} 个定时器在运行。",
+);
+const SUMMARY_NODE: Text = Text::new("{} is {}.", "{} {}。");
 
 /// Returns the CSS class that gives an element the colours of a node's lane.
 pub fn colours(node: usize) -> String {
@@ -454,20 +464,19 @@ fn shared<T>(items: Vec<T>) -> Vec<Rc<T>> {
 }
 
 fn summary(plan: &Plan<'_>, lanes: &[Lane], flights: usize, timers: usize) -> String {
-    let words = plan.words;
     let now = plan.now();
     let counts = [&plan.position.to_string(), &now, &flights.to_string(), &timers.to_string()];
-    let mut text = fill(words.summary, &counts.map(String::as_str));
+    let mut text = fill(SUMMARY.say(plan.lang), &counts.map(String::as_str));
     for lane in lanes {
         if let Some(state) = lane.state {
             text.push(' ');
-            text.push_str(&fill(words.summary_node, &[&lane.name, state]));
+            text.push_str(&fill(SUMMARY_NODE.say(plan.lang), &[&lane.name, state]));
         }
     }
     for (law, step) in plan.index.standing_breaks(plan.position) {
         text.push(' ');
-        let breach = words.breach(plan.timeline.as_it_stands(*law));
-        text.push_str(&fill(words.summary_break, &[&step.to_string(), breach]));
+        let breach = plan.timeline.as_it_stands(*law).breach.say(plan.lang);
+        text.push_str(&fill(LAW_BROKEN.say(plan.lang), &[&step.to_string(), breach]));
     }
     text
 }

@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_engine::words::Ui;
-use faultline_engine::words::diagram::{DiagramWords, diagram};
+use faultline_engine::words::{Lang, narrate};
 use faultline_engine::{Index, MessageLine, Timeline};
 use faultline_kernel::{NodeId, Span};
 use faultline_protocols::card::Machine;
@@ -12,6 +11,7 @@ use faultline_protocols::wording::Phrase;
 
 use super::causes::Causes;
 use super::labels::Rect;
+use super::track::seconds;
 use super::{
     Ahead, Focus, Frame, GREY, Lettering, Rank, Sight, Track, claims, clock, duration, palette,
 };
@@ -24,7 +24,7 @@ pub(super) struct Plan<'a> {
     /// The last step that is drawn. `world` is the state after this step.
     pub(super) position: usize,
     pub(super) world: Simulation,
-    pub(super) words: &'static DiagramWords,
+    pub(super) lang: Lang,
     pub(super) frame: Frame,
     pub(super) track: Track,
     pub(super) ahead: Ahead,
@@ -60,7 +60,7 @@ impl<'a> Plan<'a> {
             timeline,
             index: timeline.index(),
             position,
-            words: diagram(sight.viewport.lang),
+            lang: sight.viewport.lang,
             frame,
             lettering: match sight.lettering {
                 Lettering::Brief if track.is_zoomed => Lettering::Usual,
@@ -106,7 +106,7 @@ impl<'a> Plan<'a> {
 
     /// Returns a message's short label, or `None` for a duplicate.
     pub(super) fn short(&self, number: usize) -> Option<String> {
-        Some(self.words.phrase(&short_phrase(self.timeline, number)?))
+        Some(self.phrase(&short_phrase(self.timeline, number)?))
     }
 
     pub(super) fn draws_step(&self, step: usize) -> bool {
@@ -158,6 +158,10 @@ impl<'a> Plan<'a> {
         self.covered.iter().filter_map(reach).fold(0.0, f64::max)
     }
 
+    pub(super) fn phrase(&self, phrase: &Phrase) -> String {
+        narrate::phrase(self.lang, phrase)
+    }
+
     pub(super) fn name(&self, node: NodeId) -> &str {
         self.names.get(node.index()).map_or("?", String::as_str)
     }
@@ -165,11 +169,11 @@ impl<'a> Plan<'a> {
     /// Formats a duration, with seconds written as on the page's clock.
     pub(super) fn duration(&self, span: Span) -> String {
         let text = duration(span);
-        text.strip_suffix(" s").map(Ui::of(self.words.lang).clock).unwrap_or(text)
+        text.strip_suffix(" s").map(|number| seconds(self.lang, number)).unwrap_or(text)
     }
 
     pub(super) fn now(&self) -> String {
-        clock(self.words.lang, self.index.time(self.position))
+        clock(self.lang, self.index.time(self.position))
     }
 
     /// Returns the left edge of the visible part.

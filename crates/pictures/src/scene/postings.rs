@@ -3,8 +3,8 @@
 
 use faultline_engine::Posting;
 use faultline_engine::words::Text;
-use faultline_engine::words::diagram::fill;
 use faultline_engine::words::narrate::request_name;
+use faultline_engine::words::text::fill;
 use faultline_kernel::NodeId;
 use faultline_protocols::Role;
 use faultline_protocols::ledger::{Claim, Claimed};
@@ -69,7 +69,7 @@ fn stretch_cell(
 
 /// Returns the candidate labels for several postings, longest first: `booked #1, #2 · 1 pending`.
 fn summary(plan: &Plan<'_>, postings: &[Posting]) -> Vec<String> {
-    let lang = plan.words.lang;
+    let lang = plan.lang;
     let booked: Vec<_> = postings.iter().filter(|posting| posting.times > 0).map(short).collect();
     let pending = fill(SEVERAL_PENDING.say(lang), &[(postings.len() - booked.len()).to_string()]);
     let listed = match booked.len() {
@@ -95,6 +95,9 @@ const SEVERAL_PENDING: Text = Text::new("{} pending", "{} 笔处理中");
 const WAS_PENDING: Text = Text::new("{}: was pending", "{}：当时处理中");
 const PENDING_HERE: Text = Text::new("{}: still pending here", "{}：此处仍在处理");
 const SEVERAL_BOOKED: Text = Text::new("booked {}", "已记账 {}");
+const PROMISED: Text = Text::new("{}: not yet certain", "{}：尚未确定");
+const BOOKED: Text = Text::new("{}: booked", "{}：已记账");
+const BOOKED_AGAIN: Text = Text::new("{}: booked {} times", "{}：记账 {} 次");
 
 /// Lists the postings at the last step that is drawn.
 fn latest<'a>(plan: &Plan<'a>) -> &'a [Posting] {
@@ -112,22 +115,22 @@ fn is_booked_since(plan: &Plan<'_>, posting: &Posting) -> bool {
 fn pending(plan: &Plan<'_>, posting: &Posting) -> &'static str {
     let now = latest(plan);
     if !now.contains(posting) {
-        WAS_PENDING.say(plan.words.lang)
+        WAS_PENDING.say(plan.lang)
     } else if now.iter().any(|other| other.payment == posting.payment && other.times > 0) {
-        PENDING_HERE.say(plan.words.lang)
+        PENDING_HERE.say(plan.lang)
     } else {
-        plan.words.promised
+        PROMISED.say(plan.lang)
     }
 }
 
 fn cell(plan: &Plan<'_>, lane: NodeId, since: usize, posting: &Posting, (x, w): (f64, f64)) -> Bar {
-    let (lang, calls) = (plan.words.lang, plan.timeline.world().calls());
+    let (lang, calls) = (plan.lang, plan.timeline.world().calls());
     let (kind, says) = match posting.times {
         0 => (BarKind::Promised, pending(plan, posting)),
         1 if !calls.is_empty() => (BarKind::Booked, COMMITTED.say(lang)),
         _ if !calls.is_empty() => (BarKind::Doubt, COMMITTED_AGAIN.say(lang)),
-        1 => (BarKind::Booked, plan.words.booked),
-        _ => (BarKind::Doubt, plan.words.booked_again),
+        1 => (BarKind::Booked, BOOKED.say(plan.lang)),
+        _ => (BarKind::Doubt, BOOKED_AGAIN.say(plan.lang)),
     };
     let arena = plan.timeline.setup().entry.arena;
     let payment = request_name(lang, arena, calls, posting.payment);

@@ -144,7 +144,7 @@ impl LaneStates {
 /// Makes the amber bar of what the run has wasted.
 fn waste(plan: &Plan<'_>) -> Option<Bar> {
     let Waste { node, steps: (first, last), text } = plan.timeline.waste(plan.position)?;
-    let (steps, texts) = ((first as usize, last as usize), vec![plan.words.phrase(&text)]);
+    let (steps, texts) = ((first as usize, last as usize), vec![plan.phrase(&text)]);
     (first < last)
         .then(|| Bar { colour: AMBER, ..Bar::new(plan, BarKind::Belief, node, steps, texts) })
 }
@@ -175,20 +175,20 @@ fn declared_state(plan: &Plan<'_>, lane: NodeId, declared: &[Vec<StateBar>]) -> 
         Stamp::Done => BarKind::Booked,
         Stamp::Wrong => BarKind::Doubt,
     };
-    Some((kind, bar.texts.iter().map(|text| plan.words.phrase(text)).collect()))
+    Some((kind, bar.texts.iter().map(|text| plan.phrase(text)).collect()))
 }
 
 /// Returns the text of a step's remark, if any.
 fn remark(plan: &Plan<'_>, step: usize) -> Option<Vec<String>> {
     let (_, remark) = plan.index.remarks_between(step, step).first()?;
     let both = Text::new("{}: {}", "{}：{}").with([remark.label.clone(), remark.value.clone()]);
-    Some(vec![plan.words.phrase(&both)])
+    Some(vec![plan.phrase(&both)])
 }
 
 /// Returns the bar for a phase of a bank in doubt, except for the `first` phase, which the claim's own bar names.
 fn later_phase(plan: &Plan<'_>, phase: Phrase, first: &mut Option<Phrase>) -> LaneState {
     (*first.get_or_insert_with(|| phase.clone()) != phase)
-        .then(|| (BarKind::Record, vec![plan.words.phrase(&phase)]))
+        .then(|| (BarKind::Record, vec![plan.phrase(&phase)]))
 }
 
 fn locks_on_card(card: Card) -> Vec<LockState> {
@@ -204,7 +204,7 @@ fn locks_on_card(card: Card) -> Vec<LockState> {
 
 /// Returns the bar that shows whom a node waits for, or else which rows it has locked.
 fn locking(plan: &Plan<'_>, node: NodeId, locks: &[Vec<LockState>]) -> LaneState {
-    let (lang, locks) = (plan.words.lang, locks.iter().flatten());
+    let (lang, locks) = (plan.lang, locks.iter().flatten());
     let worded = |texts: &[Text], value: &str| {
         texts.iter().map(|text| fill(text.say(lang), &[value])).collect()
     };
@@ -219,7 +219,7 @@ fn locking(plan: &Plan<'_>, node: NodeId, locks: &[Vec<LockState>]) -> LaneState
     let names = locks
         .filter(|lock| lock.holder == Some(node))
         .filter_map(|lock| lock.name.as_ref().or(lock.note.as_ref()));
-    let names: Vec<_> = names.map(|name| plan.words.phrase(name)).collect();
+    let names: Vec<_> = names.map(|name| plan.phrase(name)).collect();
     (!names.is_empty()).then(|| (BarKind::Belief, worded(&LOCKS, &names.join(", "))))
 }
 
@@ -230,8 +230,7 @@ fn money(plan: &Plan<'_>, step: usize, old: &[Account], world: &Simulation) -> O
         && plan.index.claims(step).iter().any(|claim| matches!(claim.kind, Claimed::Shows(_)));
     world.books().accounts.iter().filter(|new| new.owner != Account::CLEARING).find_map(|new| {
         let old = old.iter().find(|old| old.owner == new.owner && old.balance != new.balance)?;
-        let owner =
-            narrate::account_name(plan.words.lang, plan.timeline.setup().entry.arena, new.owner);
+        let owner = narrate::account_name(plan.lang, plan.timeline.setup().entry.arena, new.owner);
         let sign = if new.balance < old.balance { '−' } else { '+' };
         let change = format!("{sign}{}", Cents((new.balance.0 - old.balance.0).abs()));
         // Show both balances, since next to an overdraft a difference would be mistaken for the balance.

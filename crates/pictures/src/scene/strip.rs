@@ -6,6 +6,7 @@ use faultline_engine::words::{Text, stage};
 use faultline_kernel::{Action, sorted};
 
 use super::labels::{Face, LINE, Label, Rect, width};
+use super::marks::CRASH;
 use super::track::duration;
 use super::{Flag, Mark, MarkKind, Plan};
 use crate::faults::ShownFault;
@@ -125,7 +126,7 @@ fn names<'a>(plan: &Plan<'_>, flags: &'a mut [Flag], marks: &'a mut [Mark]) -> V
         });
     }
     for Flag { x, laws, label, .. } in flags {
-        let breaches: Vec<_> = laws.iter().map(|law| plan.words.breach(*law)).collect();
+        let breaches: Vec<_> = laws.iter().map(|law| law.breach.say(plan.lang)).collect();
         let texts = [breaches[0].to_owned(), breaches.join(" · ")];
         names.push(Name {
             x: *x,
@@ -141,7 +142,7 @@ fn names<'a>(plan: &Plan<'_>, flags: &'a mut [Flag], marks: &'a mut [Mark]) -> V
 
 /// Returns a mark's priority and two labels: what happened, and the same with the affected node or wire.
 fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
-    let (lang, log) = (plan.words.lang, plan.timeline.branch().log());
+    let (lang, log) = (plan.lang, plan.timeline.branch().log());
     let (action, word) = (log[mark.step - 1].step.action, mark.texts.last()?.as_str());
     let priority = match action {
         Action::Heal(..) | Action::Restart(_) | Action::Resume(_) => Priority::Sequel,
@@ -172,7 +173,7 @@ fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
             (wire(at.from, at.to), fill(what.say(lang), &[duration(by)]))
         }
         Action::Delay(at, by) => (wire(at.from, at.to), fill(DELAYED.say(lang), &[duration(by)])),
-        _ if mark.kind == MarkKind::Crash => (node()?, plan.words.crash.to_owned()),
+        _ if mark.kind == MarkKind::Crash => (node()?, CRASH.say(plan.lang).to_owned()),
         _ => (node()?, word.to_owned()),
     };
     let full = labelled(lang, &who, &what);

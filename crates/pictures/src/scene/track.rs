@@ -4,7 +4,8 @@
 //! all alike. Beyond it the axis is logarithmic: the next ten milliseconds matter as much as the next ten seconds.
 
 use faultline_engine::Index;
-use faultline_engine::words::{Lang, Ui, narrate};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::Span;
 
 use super::digits::decimal;
@@ -277,7 +278,11 @@ pub fn clock(lang: Lang, time: Span) -> String {
         return narrate::span(lang, time);
     }
     let ms = time.as_us() / 1_000;
-    (Ui::of(lang).clock)(&format!("{}.{:03}", ms / 1_000, ms % 1_000))
+    seconds(lang, &format!("{}.{:03}", ms / 1_000, ms % 1_000))
+}
+
+pub(super) fn seconds(lang: Lang, number: &str) -> String {
+    fill(Text::new("{} s", "{} 秒").say(lang), &[number])
 }
 
 /// Formats a time as `125.678 s`, or from ten minutes on as `12:05.678` or `24:04:08`.

@@ -1,12 +1,13 @@
 //! The notes that the speaker reads on a separate screen while the class looks at the projector.
 
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Text, Ui, fix as words};
+use faultline_engine::words::{Text, fix as words};
 use faultline_lessons::LessonState;
 use faultline_lessons::plan::Slide;
 
 use crate::page::places::learn::fix::FixSlide;
 use crate::page::places::learn::fix::view::TITLE as FIX_IT;
+use crate::page::places::learn::view::lesson::{NEXT, PREVIOUS};
 use crate::page::places::teach::class::Phase;
 use crate::page::places::teach::goal::GoalSlide;
 use crate::page::state::State;
@@ -18,7 +19,7 @@ const QUESTION: Text = Text::new("The question", "问题");
 pub(super) const ANSWER: Text = Text::new("The run will answer", "运行会给出的答案");
 const ANSWERED: Text = Text::new("The answer", "答案");
 const SO_FAR: Text = Text::new("Votes so far", "当前票数");
-const NEXT: Text = Text::new("Next", "接下来");
+const UP_NEXT: Text = Text::new("Next", "接下来");
 const VOTES: Text = Text::new("Voting closes, and the votes show.", "结束投票，显示票数。");
 const ALL_ANSWERS: Text = Text::new("All fixes with their answers.", "所有方案及其结论。");
 const COMMONEST: Text = Text::new("The commonest solution plays.", "播放最常见的解法。");
@@ -40,8 +41,10 @@ const NO_LESSON: Text = Text::new("No lesson is open.", "没有打开的课程�
 /// Returns the texts of the speaker's window: the language tag, the labels of Previous and Next,
 /// the title, and then pairs of heading and text.
 pub fn prompt(state: &State) -> Vec<String> {
-    let (lang, ui) = (state.lang, Ui::of(state.lang));
-    let head = |title: &str| [lang.tag(), ui.previous, ui.next, title].map(str::to_owned).to_vec();
+    let lang = state.lang;
+    let head = |title: &str| {
+        [lang.tag(), PREVIOUS.say(lang), NEXT.say(lang), title].map(str::to_owned).to_vec()
+    };
     let is_unsolved = state.unsolved_exercise().is_some();
     let variation = match &state.teach.exercises.watched {
         Some(watched) if state.shows_variation() => Some(watched.story.say(lang).to_owned()),
@@ -86,16 +89,16 @@ pub fn prompt(state: &State) -> Vec<String> {
                     fill(SKIP.say(lang), &[state.course().slide_minutes(slide).to_string()]),
                 );
             }
-            add(NEXT.say(lang), if is_unsolved { SAMPLE.say(lang).into() } else { next });
+            add(UP_NEXT.say(lang), if is_unsolved { SAMPLE.say(lang).into() } else { next });
         }
         return texts;
     }
     if state.is_at_title() {
-        add(NEXT.say(lang), lesson.title(lang).into());
+        add(UP_NEXT.say(lang), lesson.title(lang).into());
         return texts;
     }
     if state.is_at_opening() && !state.is_at_prologue() {
-        add(NEXT.say(lang), lesson_state.key(lang, false).into());
+        add(UP_NEXT.say(lang), lesson_state.key(lang, false).into());
         return texts;
     }
     add(ON_PROJECTOR.say(lang), variation.clone().unwrap_or_default());
@@ -141,7 +144,7 @@ pub fn prompt(state: &State) -> Vec<String> {
         add(REASON.say(lang), lesson_state.foretold_reason(lang));
     }
     add(
-        NEXT.say(lang),
+        UP_NEXT.say(lang),
         variation.map_or_else(|| next(state, &lesson_state), |_| RETURNS.say(lang).into()),
     );
     texts

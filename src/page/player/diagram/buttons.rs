@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_engine::words::{Text, Ui};
+use faultline_engine::words::Text;
 use faultline_pictures::scene::Zoom;
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
@@ -17,6 +17,7 @@ const PREVIOUS: Text = Text::new("Previous key moment", "上一个关键时刻")
 const NEXT: Text = Text::new("Next key moment", "下一个关键时刻");
 const OUT: Text = Text::new("Zoom out", "缩小");
 const IN: Text = Text::new("Zoom in", "放大");
+const FIT: Text = Text::new("Fit", "全程");
 
 /// The zoom factor of one press.
 const ZOOM: f64 = 1.6;
@@ -75,7 +76,7 @@ pub(super) fn TimelineButtons(props: &TimelineButtonsProps) -> Html {
             <div>
                 { button(OUT, "M3 8h10", presses("-")) }
                 { button(IN, "M3 8h10M8 3v10", presses("+")) }
-                <button type="button" aria-pressed={props.is_whole.to_string()} onclick={presses("0")}>{ Ui::of(lang).fit }</button>
+                <button type="button" aria-pressed={props.is_whole.to_string()} onclick={presses("0")}>{ FIT.say(lang) }</button>
             </div>
         </div>
     }

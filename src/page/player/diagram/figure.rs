@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use faultline_engine::words::Lang;
-use faultline_engine::words::diagram::{diagram, fill};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
 use faultline_kernel::Fate;
 use faultline_pictures::key_moments::KeyKind;
 use faultline_pictures::scene::labels::Rect;
@@ -17,6 +17,9 @@ use super::shapes::{
 };
 use super::target::TimelineTarget;
 use crate::page::player::hand::FaultSource;
+
+const UNFOLD: Text =
+    Text::new("{} steps are folded here. Click to see them.", "这里折叠了 {} 步。点击查看。");
 
 /// A layer of the drawing, listed bottom to top. After the playhead, lines are dimmed strongly,
 /// texts slightly, and margins not at all.
@@ -95,7 +98,7 @@ impl FigureProps {
                     w: fold.w,
                     h: frame.axis - frame.top,
                 };
-                let name = fill(diagram(self.lang).unfold, &[fold.hidden.to_string()]);
+                let name = fill(UNFOLD.say(self.lang), &[fold.hidden.to_string()]);
                 let class = classes!("diagram-gap", fold.is_opaque.then_some("diagram-opaque"));
                 TimelineTarget::Folded(fold.step - fold.hidden - 1, fold.step).area(
                     class,

@@ -19,8 +19,7 @@ mod tests;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_engine::words::Lang;
-use faultline_engine::words::diagram::diagram;
+use faultline_engine::words::{Lang, Text};
 use faultline_pictures::explanation::Explanation;
 use faultline_pictures::scene::Scene;
 use yew::prelude::*;
@@ -40,6 +39,9 @@ use shapes::px;
 pub(crate) use shapes::tone;
 pub use size::use_size;
 use spoken::SpokenSteps;
+
+const TITLE: Text = Text::new("Space-time diagram of the run", "本次运行的时空图");
+pub(crate) const DIAGRAM: Text = Text::new("Space-time diagram", "时空图");
 
 #[derive(Properties, PartialEq)]
 pub struct DiagramProps {
@@ -130,7 +132,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
     let x = scene.x(run.position().min(scene.position));
     let is_past = run.position() < scene.position;
     let drawing = |scene: &Rc<Scene>, side: usize, over: Html| {
-        let (frame, words, is_own) = (&scene.frame, diagram(props.lang), side == 1);
+        let (frame, is_own) = (&scene.frame, side == 1);
         let causes = if is_own { props.causes.clone() } else { None };
         let layer = |layer| html! { <Figure scene={Rc::clone(scene)} {layer} lang={props.lang} causes={causes.clone()} {is_own} /> };
         let veil = |class| playhead::veil(frame, class, if is_past { x } else { frame.width });
@@ -144,7 +146,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
                 <svg class={classes!("diagram-drawing", frame.is_strip.then_some("diagram-strip"), (!is_own).then_some("diagram-earlier"))}
                     width={px(frame.width * laid.factor)} height={px(frame.height * laid.factor)}
                     viewBox={format!("0 0 {} {}", px(frame.width), px(frame.height))}
-                    role={if is_own { "group" } else { "img" }} aria-label={words.title} aria-describedby={summary}
+                    role={if is_own { "group" } else { "img" }} aria-label={TITLE.say(props.lang)} aria-describedby={summary}
                     ref={if is_own { gestures.drawing.clone() } else { NodeRef::default() }}>
                     { layer(Layer::Lines) }
                     { veil("diagram-veil") }

@@ -1,10 +1,12 @@
 //! Draws the parts that depend on the playhead: its line and handle, the overlay that dims later
 //! steps, each lane's name and state, and a drag handle on each message in flight.
 
-use faultline_engine::words::diagram::{diagram, fill};
+use faultline_engine::words::stage::CRASHED;
+use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::rivals::RunOutcome;
 use faultline_pictures::scene::labels::{Face, Label, Rect, width};
+use faultline_pictures::scene::wording::{ARRIVES_IN, MESSAGE, PAUSED, STEP_AT};
 use faultline_pictures::scene::{Frame, Lane, Scene, clock, duration};
 use faultline_protocols::simulation::Health;
 use yew::prelude::*;
@@ -19,6 +21,9 @@ use crate::page::player::selection::Selection;
 const FOLD: Text = Text::new("Fold the lane of {}", "折叠 {} 这一行");
 const UNFOLD: Text = Text::new("Open the lane of {}", "展开 {} 这一行");
 const DIFFERENCE: Text = Text::new("First difference", "第一处不同");
+const AXIS: Text = Text::new("Time: go to a step", "时间轴：跳到某一步");
+const NODE_MENU: Text = Text::new("{}: faults and clock", "{}：故障与时钟");
+const LATER_BY: Text = Text::new("{} later", "延迟 {}");
 
 /// The maximum number of messages in flight that get a drag handle.
 const MOST_GRIPS: usize = 24;
@@ -70,7 +75,7 @@ pub(super) fn names(scene: &Scene) -> Html {
 }
 
 pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> Html {
-    let (run, frame, words) = (props.run.look(), &scene.frame, diagram(props.lang));
+    let (run, frame) = (props.run.look(), &scene.frame);
     let (step, top) = (run.position(), if frame.is_strip { 0.0 } else { frame.axis });
     let x = scene.x(step.min(scene.position));
     let slider = rectangle(
@@ -78,13 +83,13 @@ pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Dragge
         &Rect { x: frame.gutter, y: top, w: frame.width - frame.gutter, h: frame.height - top },
         0.0,
     );
-    let slider = TimelineTarget::Axis.area(Classes::new(), words.axis, slider);
+    let slider = TimelineTarget::Axis.area(Classes::new(), AXIS.say(props.lang), slider);
     if frame.is_strip {
         // The thumb is a ring, so that the current step's symbol stays visible.
         return Html::from_iter([disc("diagram-thumb", (x, frame.rail()), 7.5), slider]);
     }
     let now = clock(props.lang, run.now());
-    let spoken = fill(words.step, &[&step.to_string(), &now]);
+    let spoken = fill(STEP_AT.say(props.lang), &[&step.to_string(), &now]);
     // The time of an off-screen playhead is drawn at the edge, below a different moment, so add an arrow.
     let now = if x > frame.width {
         format!("{now} →")
@@ -131,10 +136,10 @@ pub(super) fn pointed_label(scene: &Scene, number: u32) -> Option<Html> {
 
 /// Draws a lane's name, which opens the node's menu, and the button that folds the lane.
 fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
-    let (node, words, is_open) = (lane.node, diagram(props.lang), frame.has(lane.node));
+    let (node, is_open) = (lane.node, frame.has(lane.node));
     let state = match props.run.look().world().health(node) {
-        Some(Health::Paused) => words.paused,
-        Some(Health::Down) => words.crashed,
+        Some(Health::Paused) => PAUSED.say(props.lang),
+        Some(Health::Down) => CRASHED.say(props.lang),
         _ => "",
     };
     let h = (frame.height_of(node) - 1.0).min(40.0);
@@ -159,7 +164,7 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
         lane.colour,
         (props.selected == Some(Selection::Node(node))).then_some("diagram-chosen")
     );
-    let spoken = fill(words.node, &[format!("{} {state}", lane.name).trim_end()]);
+    let spoken = fill(NODE_MENU.say(props.lang), &[format!("{} {state}", lane.name).trim_end()]);
     html! {
         <g key={node.0}>
             { if is_open { TimelineTarget::Name(node).button(class, &spoken, head) } else { name(lane, frame) } }
@@ -172,15 +177,17 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
 
 /// Draws a drag handle on each message that is in flight at the playhead.
 fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> Html {
-    let (run, words) = (props.run.look(), diagram(props.lang));
+    let run = props.run.look();
     let known =
         scene.arrows.iter().filter(|arrow| (arrow.sent..arrow.step).contains(&run.position()));
     let known = known.map(|arrow| {
         let [from, to] = [arrow.from, arrow.to].map(|node| &scene.lanes[node.index()].name);
-        let left =
-            fill(words.arrives_in, &[duration(run.index().time(arrow.step).minus(run.now()))]);
+        let left = fill(
+            ARRIVES_IN.say(props.lang),
+            &[duration(run.index().time(arrow.step).minus(run.now()))],
+        );
         let name = if arrow.fate == faultline_kernel::Fate::Handled {
-            format!("{} · {left}", fill(words.message, &[from, to, &arrow.text]))
+            format!("{} · {left}", fill(MESSAGE.say(props.lang), &[from, to, &arrow.text]))
         } else {
             arrow.name.clone()
         };
@@ -200,8 +207,8 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
     let grip = |(number, (x, y), colour, name): (u32, (f64, f64), &'static str, String)| {
         let pull = pull.filter(|pull| pull.number == number);
         let by = pull.map_or(0.0, |pull| pull.by);
-        let later =
-            pull.map(|pull| fill(words.later_by, &[format!("+{}", duration(pull.delay()))]));
+        let later = pull
+            .map(|pull| fill(LATER_BY.say(props.lang), &[format!("+{}", duration(pull.delay()))]));
         let later = later.map(|later| {
             Label::at(later, Face::Strong, (scene.frame.length() - x - by - 48.0).min(-48.0), -20.0)
         });

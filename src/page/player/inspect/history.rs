@@ -2,7 +2,7 @@
 //!
 //! The tab has its own worker, so that it neither waits for a running search nor cancels it.
 
-use faultline_engine::words::{Text, Ui};
+use faultline_engine::words::Text;
 use faultline_lab::message::FromWorker;
 use faultline_lab::sheet::{Bar, Block, Lane, Sheet, Tone};
 use faultline_lab::{Ask, Command, Shown};
@@ -13,6 +13,7 @@ use crate::page::questions::sheet::SheetBlock;
 use crate::page::shell::scripts;
 use crate::page::shell::view::worker::post;
 use crate::page::state::{Act, LabAct};
+use crate::page::widgets::busy::ONE_MOMENT;
 use crate::page::widgets::context::{use_act, use_lang};
 use crate::page::widgets::on_click;
 
@@ -63,7 +64,7 @@ pub(crate) fn HistoryTab(HistoryTabProps { run, is_playing, is_brief }: &History
         }
     });
     let Some(Sheet { blocks, .. }) = &*sheet else {
-        return html! { <p class="gloss">{ if *is_playing { PLAYING.say(lang) } else { Ui::of(lang).lab_waits } }</p> };
+        return html! { <p class="gloss">{ if *is_playing { PLAYING.say(lang) } else { ONE_MOMENT.say(lang) } }</p> };
     };
     let block = |block: &Block| match block {
         Block::Bars(moments, lanes) => operations(*moments, lanes, &act),

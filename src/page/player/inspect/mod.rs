@@ -8,12 +8,16 @@ pub mod sources;
 pub mod tokens;
 pub(crate) mod view;
 
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use serde::{Deserialize, Serialize};
 
+use crate::page::player::view::laws::LAWS;
+use crate::page::player::view::steps::STEPS;
 use crate::page::state::{State, Tab};
+use node::NODE;
 
 pub(crate) const INSPECT: Text = Text::new("Inspect", "查看详情");
+pub(crate) const SCRIPT: Text = Text::new("Script", "脚本");
 
 /// A tab of Inspect. [`Tab`] is released, so `History` and `Script` cannot be added to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,13 +35,12 @@ impl InspectTab {
         [Self::Steps, Self::Laws, Self::Node, Self::History, Self::Script];
 
     fn title(self, lang: Lang) -> &'static str {
-        let ui = Ui::of(lang);
         match self {
-            Self::Steps => ui.steps,
-            Self::Laws => ui.laws,
-            Self::Node => ui.inspector,
+            Self::Steps => STEPS.say(lang),
+            Self::Laws => LAWS.say(lang),
+            Self::Node => NODE.say(lang),
             Self::History => Text::new("History", "操作历史").say(lang),
-            Self::Script => ui.script,
+            Self::Script => SCRIPT.say(lang),
         }
     }
 

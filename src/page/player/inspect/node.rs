@@ -1,10 +1,12 @@
 //! The inspector: a node's state, and what the last step changed.
 
 use faultline_engine::Instruction;
-use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Ui, narrate};
+use faultline_engine::words::stage::{CRASHED, EMPTY};
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::{NodeId, Rate};
 use faultline_pictures::scene::digits::decimal;
+use faultline_pictures::scene::wording::PAUSED;
 use faultline_protocols::Row;
 use faultline_protocols::simulation::{Change, Health, NodeView, TimerView};
 use faultline_protocols::wording::Phrase;
@@ -12,10 +14,31 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::rule::{Shelf, rule_that_ran};
+use crate::page::player::menu::FIRE_NOW;
 use crate::page::player::run::Run;
 use crate::page::player::selection::Selection;
 use crate::page::state::Act;
 use crate::page::widgets::on_click;
+
+const RUNS_AT: Text = Text::new("runs at {}×", "以 {} 倍速运行");
+const DUE_IN: Text = Text::new("in {}", "{}后");
+pub(super) const NODE: Text = Text::new("Node", "节点");
+const SELECT_NODE: Text = Text::new("Node to inspect", "要查看的节点");
+const NO_NODE: Text = Text::new(
+    "Choose a node above, or click its lane in the diagram.",
+    "在上面选择一个节点，或在图中点击它的泳道。",
+);
+const RUNNING: Text = Text::new("running", "运行中");
+const CLOCK: Text = Text::new("Clock", "时钟");
+const MEMORY: Text = Text::new("Memory", "内存");
+const MEMORY_GLOSS: Text = Text::new("lost in a crash", "崩溃后丢失");
+const DISK: Text = Text::new("Disk", "磁盘");
+const DISK_GLOSS: Text = Text::new("survives a crash", "崩溃后仍在");
+const ACCURATE: Text = Text::new("accurate", "准确");
+const GONE: Text = Text::new("gone", "已消失");
+const UNSYNCED: Text = Text::new("not on disk yet", "尚未落盘");
+const TIMERS: Text = Text::new("Timers", "定时器");
+const NO_TIMERS: Text = Text::new("none running", "没有运行中的定时器");
 
 pub struct InspectorProps {
     pub run: Run,
@@ -26,7 +49,6 @@ pub struct InspectorProps {
 }
 
 pub fn inspector(props: &InspectorProps) -> Html {
-    let ui = Ui::of(props.lang);
     let run = props.run.look();
     let names = run.world().names();
     let choose = props.act.reform(|event: Event| {
@@ -41,8 +63,8 @@ pub fn inspector(props: &InspectorProps) -> Html {
     html! {
         <section class="panel node" aria-labelledby="node-title">
             <div class="panel-head">
-                <h2 id="node-title">{ ui.inspector }</h2>
-                <select aria-label={ui.select_node} onchange={choose}>
+                <h2 id="node-title">{ NODE.say(props.lang) }</h2>
+                <select aria-label={SELECT_NODE.say(props.lang)} onchange={choose}>
                     <option value="" selected={props.selected.is_none()}>{ "—" }</option>
                     { for (0..).zip(&names).map(option) }
                 </select>
@@ -50,7 +72,7 @@ pub fn inspector(props: &InspectorProps) -> Html {
             if let Some((node, view)) = view {
                 { details(props, node, &view) }
             } else {
-                <p class="gloss">{ ui.no_node }</p>
+                <p class="gloss">{ NO_NODE.say(props.lang) }</p>
             }
             { rule_that_ran(&run, props.lang, &props.shelf) }
         </section>
@@ -58,14 +80,13 @@ pub fn inspector(props: &InspectorProps) -> Html {
 }
 
 fn details(props: &InspectorProps, node: NodeId, view: &NodeView) -> Html {
-    let ui = Ui::of(props.lang);
     let run = props.run.look();
     let record = run.record(run.position()).filter(|record| record.node == Some(node));
     let changes = record.map(|record| record.changes.clone()).unwrap_or_default();
     let (class, health) = match view.health {
-        Health::Up => ("up", ui.health_up),
-        Health::Paused => ("paused", ui.health_paused),
-        Health::Down => ("down", ui.health_down),
+        Health::Up => ("up", RUNNING.say(props.lang)),
+        Health::Paused => ("paused", PAUSED.say(props.lang)),
+        Health::Down => ("down", CRASHED.say(props.lang)),
     };
     html! {
         <>
@@ -74,10 +95,10 @@ fn details(props: &InspectorProps, node: NodeId, view: &NodeView) -> Html {
                 if let Some(badge) = &view.glance.badge {
                     <span class="badge">{ narrate::phrase(props.lang, badge) }</span>
                 }
-                <span class="rate">{ labelled(props.lang, ui.clock_rate, &rate(ui, view.rate)) }</span>
+                <span class="rate">{ labelled(props.lang, CLOCK.say(props.lang), &rate(props.lang, view.rate)) }</span>
             </p>
-            { rows(props.lang, (ui.memory, ui.memory_gloss), &view.glance.memory, &changes, None) }
-            { rows(props.lang, (ui.disk, ui.disk_gloss), &view.glance.disk, &changes, Some(&view.unsynced)) }
+            { rows(props.lang, (MEMORY.say(props.lang), MEMORY_GLOSS.say(props.lang)), &view.glance.memory, &changes, None) }
+            { rows(props.lang, (DISK.say(props.lang), DISK_GLOSS.say(props.lang)), &view.glance.disk, &changes, Some(&view.unsynced)) }
             { rings(props, view) }
             { timers(props, node, view) }
         </>
@@ -88,11 +109,11 @@ fn rings(props: &InspectorProps, view: &NodeView) -> Html {
     super::ring::pictures(props.lang, &view.glance.rings, &props.run.look().world().names())
 }
 
-fn rate(ui: &Ui, rate: Rate) -> String {
+fn rate(lang: Lang, rate: Rate) -> String {
     if rate == Rate::TRUE {
-        return ui.clock_true.to_owned();
+        return ACCURATE.say(lang).to_owned();
     }
-    (ui.clock_times)(&decimal(rate.as_permille().into(), 3))
+    fill(RUNS_AT.say(lang), &[decimal(rate.as_permille().into(), 3)])
 }
 
 /// Draws the rows of a node's memory, or of its disk if `unsynced` is given. Marks changed rows,
@@ -104,7 +125,6 @@ fn rows(
     changes: &[Change],
     unsynced: Option<&[Phrase]>,
 ) -> Html {
-    let ui = Ui::of(lang);
     let on_disk = unsynced.is_some();
     let at_risk = |label: &Phrase| unsynced.is_some_and(|rows| rows.contains(label));
     let change = |label: &Phrase| {
@@ -116,14 +136,14 @@ fn rows(
         <>
             <h3>{ title }{ " " }<small>{ gloss }</small></h3>
             if empty {
-                <p class="gloss">{ ui.nothing_there }</p>
+                <p class="gloss">{ EMPTY.say(lang) }</p>
             } else {
                 <dl class="rows">
                     { for rows.iter().map(|row| line(lang, row, change(&row.label), at_risk(&row.label))) }
                     { for gone.map(|change| html! {
                         <div class="changed">
                             <dt>{ narrate::phrase(lang, &change.label) }</dt>
-                            <dd><del>{ change.before.as_ref().map(|b| narrate::phrase(lang, b)) }</del> { " " } { ui.gone }</dd>
+                            <dd><del>{ change.before.as_ref().map(|b| narrate::phrase(lang, b)) }</del> { " " } { GONE.say(lang) }</dd>
                         </div>
                     }) }
                 </dl>
@@ -143,7 +163,7 @@ fn line(lang: Lang, row: &Row, change: Option<&Change>, at_risk: bool) -> Html {
                 }
                 { narrate::phrase(lang, &row.value) }
                 if at_risk {
-                    <small class="unsynced">{ Ui::of(lang).unsynced }</small>
+                    <small class="unsynced">{ UNSYNCED.say(lang) }</small>
                 }
             </dd>
         </div>
@@ -151,7 +171,6 @@ fn line(lang: Lang, row: &Row, change: Option<&Change>, at_risk: bool) -> Html {
 }
 
 fn timers(props: &InspectorProps, node: NodeId, view: &NodeView) -> Html {
-    let ui = Ui::of(props.lang);
     let timer = |timer: &TimerView| {
         let instruction = Instruction::Fire { node, timer: timer.name.clone() };
         let fire = on_click(&props.act, Act::Give(vec![instruction], None));
@@ -159,16 +178,16 @@ fn timers(props: &InspectorProps, node: NodeId, view: &NodeView) -> Html {
         html! {
             <li>
                 <span class="name">{ title.clone() }{ " " }<code>{ &timer.name }</code></span>
-                <span class="due">{ (ui.due_in)(&narrate::span(props.lang, timer.remaining)) }</span>
-                <button type="button" aria-label={labelled(props.lang, ui.fire_now, &title)} onclick={fire}>{ ui.fire_now }</button>
+                <span class="due">{ fill(DUE_IN.say(props.lang), &[narrate::span(props.lang, timer.remaining)]) }</span>
+                <button type="button" aria-label={labelled(props.lang, FIRE_NOW.say(props.lang), &title)} onclick={fire}>{ FIRE_NOW.say(props.lang) }</button>
             </li>
         }
     };
     html! {
         <>
-            <h3>{ ui.timers }</h3>
+            <h3>{ TIMERS.say(props.lang) }</h3>
             if view.timers.is_empty() {
-                <p class="gloss">{ ui.no_timers }</p>
+                <p class="gloss">{ NO_TIMERS.say(props.lang) }</p>
             } else {
                 <ul class="timers">{ for view.timers.iter().map(timer) }</ul>
             }

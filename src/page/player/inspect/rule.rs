@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Entry;
-use faultline_engine::words::{Lang, Ui};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
 use yew::prelude::*;
 
 use crate::page::places::code::own;
@@ -12,6 +13,16 @@ use crate::page::player::inspect::sources::Sources;
 use crate::page::player::inspect::tokens::{self, Kind};
 use crate::page::shell::view::texts::fetch;
 use crate::page::widgets::busy;
+
+const RULE_AT: Text = Text::new("{}, line {}", "{} 第 {} 行");
+const RULE_RAN: Text = Text::new("The rule that just ran", "刚刚执行的规则");
+const NO_SOURCE: Text = Text::new(
+    "The source could not be loaded. Your run is not affected; try again.",
+    "规则的源码未能加载。运行不受影响，可以再试一次。",
+);
+const SHOW_SOURCE: Text =
+    Text::new("Show it in the protocol’s Rust source", "在协议的 Rust 源码中查看");
+const NO_RULE: Text = Text::new("No rule ran in this step.", "这一步没有执行规则。");
 
 /// The state of loading a protocol's sources.
 #[derive(Clone, PartialEq)]
@@ -63,7 +74,6 @@ async fn read_all(entry: &'static Entry) -> Option<Sources> {
 
 /// Draws the source of the rule that ran in the current step.
 pub fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
-    let ui = Ui::of(lang);
     let rule = run.record(run.position()).and_then(|record| record.rule);
     let found = match &shelf.reading {
         Reading::Done(sources) => rule.and_then(|rule| sources.find(run.setup().entry, rule)),
@@ -73,25 +83,25 @@ pub fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
     let node = run.index().node(run.position()).and_then(|node| names.get(node.index()).cloned());
     html! {
         <div class="rule">
-            <h3>{ ui.rule_ran }</h3>
+            <h3>{ RULE_RAN.say(lang) }</h3>
             if let Some(found) = found {
                 <p class="where">
                     if let Some(node) = node { <b>{ node }</b> }
                     { " " }<code>{ rule }</code>{ " · " }
-                    { (ui.rule_at)(found.file, found.excerpt.line) }
+                    { fill(RULE_AT.say(lang), &[found.file, &found.excerpt.line.to_string()]) }
                 </p>
-                <pre tabindex="0" role="region" aria-label={ui.rule_ran}><code>{ for tokens::tokens(&found.excerpt.text).into_iter().map(token) }</code></pre>
+                <pre tabindex="0" role="region" aria-label={RULE_RAN.say(lang)}><code>{ for tokens::tokens(&found.excerpt.text).into_iter().map(token) }</code></pre>
             } else if let Some(line) = own_line(run) {
                 <p class="where"><code>{ rule }</code></p>
                 <pre><code>{ line }</code></pre>
             } else if let Some(rule) = rule {
                 <p class="where"><code>{ rule }</code></p>
-                if shelf.reading == Reading::Failed { <p class="gloss" role="alert">{ ui.no_source }</p> }
+                if shelf.reading == Reading::Failed { <p class="gloss" role="alert">{ NO_SOURCE.say(lang) }</p> }
                 if matches!(shelf.reading, Reading::Unasked | Reading::Failed) {
-                    <button type="button" onclick={shelf.ask.clone()}>{ ui.show_source }</button>
+                    <button type="button" onclick={shelf.ask.clone()}>{ SHOW_SOURCE.say(lang) }</button>
                 }
             } else {
-                <p class="gloss">{ ui.no_rule }</p>
+                <p class="gloss">{ NO_RULE.say(lang) }</p>
             }
         </div>
     }

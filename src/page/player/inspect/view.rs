@@ -1,12 +1,12 @@
 //! The drawer of Inspect. In a lesson it also has the buttons that free play has on its screen.
 
 use faultline_engine::Script;
-use faultline_engine::words::{Text, Ui};
+use faultline_engine::words::Text;
 use faultline_kernel::NodeId;
 use yew::prelude::*;
 
 use super::history::HistoryTab;
-use super::{INSPECT, InspectTab};
+use super::{INSPECT, InspectTab, SCRIPT};
 use crate::page::player::inspect::node::{InspectorProps, inspector};
 use crate::page::player::inspect::rule::Shelf;
 use crate::page::player::view::board::BoardProps;
@@ -82,7 +82,7 @@ fn script(BoardProps { run, lang, act }: &BoardProps) -> Html {
         <div class="run-script">
             <div class="buttons-row">
                 <button type="button" name="edit" onclick={on_click(act, Act::Dialog(Some(Dialog::Script)))}>{ EDIT.say(*lang) }</button>
-                <Copied id="run-script" title={Ui::of(*lang).script} button={COPY.say(*lang)} text={text.clone()} is_hidden=true />
+                <Copied id="run-script" title={SCRIPT.say(*lang)} button={COPY.say(*lang)} text={text.clone()} is_hidden=true />
             </div>
             <pre>{ text }</pre>
         </div>

@@ -1,13 +1,14 @@
 //! Decides what the menu offers for the thing that was pressed.
 
 use faultline_engine::run::partition::Partition;
-use faultline_engine::words::diagram::{diagram, fill};
+use faultline_engine::words::text::fill;
 use faultline_engine::words::{Text, narrate, stage as words};
 use faultline_kernel::{Action, InFlight, NodeId, Span};
+use faultline_pictures::scene::wording::MESSAGE;
 use faultline_pictures::stage::Icon;
 use faultline_protocols::simulation::Health;
 
-use super::{FaultMenu, MenuChoice, flight_of};
+use super::{DELIVER_NOW, FaultMenu, MenuChoice, flight_of};
 use crate::page::player::hand::goal::how_to_place;
 use crate::page::player::selection::Selection;
 
@@ -103,14 +104,19 @@ impl FaultMenu<'_> {
     }
 
     fn flight_content(&self, number: u32, length: Span) -> Option<MenuContent> {
-        let (run, said) = (self.run.look(), diagram(self.lang));
+        let run = self.run.look();
         let flight = flight_of(&run, number)?;
         let mut content = self.message_content(flight.at, &flight.text, run.position(), length);
-        let deliver =
-            MenuChoice::new(Icon::RESUME, said.deliver_now, &[Action::Deliver(flight.at)]);
+        let deliver = MenuChoice::new(
+            Icon::RESUME,
+            DELIVER_NOW.say(self.lang),
+            &[Action::Deliver(flight.at)],
+        );
         match flight.deliverable {
             Ok(()) => content.usual.push(deliver),
-            Err(why) => content.remarks.push(said.why_not(&run.world().names(), why)),
+            Err(why) => {
+                content.remarks.push(narrate::refusal(self.lang, &run.world().names(), &why))
+            }
         }
         Some(content)
     }
@@ -138,18 +144,21 @@ impl FaultMenu<'_> {
 
     /// Returns the menu for a message that is in flight after `step`.
     fn message_content(&self, at: InFlight, text: &str, step: usize, length: Span) -> MenuContent {
-        let (world, said) = (self.run.look().branch().world(step), diagram(self.lang));
+        let world = self.run.look().branch().world(step);
         let names = world.names();
         let [delay, lose, duplicate] = self.for_message(at, length).map(|fault| fault.after(step));
         let mut content = MenuContent {
-            title: fill(said.message, &[&names[at.from.index()], &names[at.to.index()], text]),
+            title: fill(
+                MESSAGE.say(self.lang),
+                &[&names[at.from.index()], &names[at.to.index()], text],
+            ),
             usual: vec![delay, lose],
             waiting: vec![at.from, at.to],
             ..MenuContent::default()
         };
         match world.world().may(&Action::Duplicate(at)) {
             Ok(()) => content.usual.push(duplicate),
-            Err(why) => content.remarks.push(said.why_not(&names, why)),
+            Err(why) => content.remarks.push(narrate::refusal(self.lang, &names, &why)),
         }
         content
     }

@@ -9,7 +9,6 @@ pub(crate) mod view;
 
 use faultline_engine::run::partition::{Cut, Partition};
 use faultline_engine::run::slow::Slow;
-use faultline_engine::words::diagram::diagram;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, gesture, narrate, stage as words};
 use faultline_engine::{Instruction, Timeline};
@@ -24,6 +23,11 @@ use crate::page::state::Act;
 
 const TIME_OUT: Text = Text::new("Time out now", "立即超时");
 const RESTART: Text = Text::new("Restart {}", "重启 {}");
+pub(crate) const FIRE_NOW: Text = Text::new("Fire now", "立即触发");
+pub(crate) const DELIVER_NOW: Text = Text::new("Deliver now", "立即送达");
+const JUMP_BY: Text = Text::new("Clock {}", "时钟 {}");
+const SKEW_BY: Text = Text::new("Clock ×{}", "时钟 ×{}");
+const CRASH_SENDING: Text = Text::new("Crash after 1 message", "发出 1 条消息后崩溃");
 /// The number of steps to look ahead for a node's next message.
 const FORESEEN: usize = 40;
 const JUMP: Span = Span::s(10);
@@ -167,17 +171,17 @@ impl FaultMenu<'_> {
 
     /// Lists the rarer faults of a node: its timers and clock, and single links.
     fn more_for_node(&self, node: NodeId) -> Vec<MenuChoice> {
-        let (run, said) = (self.run.look(), diagram(self.lang));
+        let run = self.run.look();
         let mut choices = self.for_timers(node, None);
         for (sign, jump) in [('+', Jump::Forward(JUMP)), ('−', Jump::Back(JUMP))] {
-            let text = fill(said.jump_by, &[format!("{sign}{}", duration(JUMP))]);
+            let text = fill(JUMP_BY.say(self.lang), &[format!("{sign}{}", duration(JUMP))]);
             choices.push(MenuChoice::new(Icon::CLOCK, text, &[Action::Jump(node, jump)]));
         }
         for (factor, permille) in [("2", 2_000), ("½", 500), ("1", 1_000)] {
             let skew = |rate| {
                 MenuChoice::new(
                     Icon::CLOCK,
-                    fill(said.skew_by, &[factor]),
+                    fill(SKEW_BY.say(self.lang), &[factor]),
                     &[Action::Skew(node, rate)],
                 )
             };
@@ -219,7 +223,7 @@ impl FaultMenu<'_> {
         }
         vec![MenuChoice::new(
             Icon::POWER,
-            diagram(self.lang).crash_sending,
+            CRASH_SENDING.say(self.lang),
             &[Action::CrashSending { node, sends: 1 }],
         )]
     }
@@ -246,14 +250,18 @@ impl FaultMenu<'_> {
 
     /// Lists choices that fire the timers of a running node. `only` restricts the list to the timer with that name.
     fn for_timers(&self, node: NodeId, only: Option<&str>) -> Vec<MenuChoice> {
-        let (run, said) = (self.run.look(), diagram(self.lang));
+        let run = self.run.look();
         let mut timers = run.world().timers(node);
         timers.retain(|timer| {
             run.world().world().may(&timer.fire).is_ok()
                 && only.is_none_or(|name| name == timer.name)
         });
         let choices = timers.into_iter().map(|timer| {
-            let text = labelled(self.lang, said.fire_now, &said.phrase(&timer.title));
+            let text = labelled(
+                self.lang,
+                FIRE_NOW.say(self.lang),
+                &narrate::phrase(self.lang, &timer.title),
+            );
             let fire = Instruction::Fire { node, timer: timer.name };
             MenuChoice::of_act(Icon::CLOCK, text, Act::Give(vec![fire], None))
         });

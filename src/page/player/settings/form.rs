@@ -1,6 +1,7 @@
 //! Protocol and settings: a change reruns the same faults.
 
-use faultline_engine::words::{Text, Ui};
+use faultline_engine::words::Text;
+use faultline_engine::words::terms::{NOT_MODELLED, PROTOCOL};
 use faultline_protocols::ARENAS;
 use faultline_protocols::settings::{Choice, Settings, Switch, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -18,6 +19,19 @@ const HOW: Text = Text::new(
     "Drag a slider, and the run follows. Its colours show how each value ends under the same faults.",
     "拖动滑块，运行随之改变。颜色表示同样的故障下，各个取值会得到什么结果。",
 );
+pub(crate) const SETTINGS: Text = Text::new("Protocol and settings", "协议与设置");
+pub(crate) const THE_MISTAKE: Text = Text::new("the mistake", "常见错误");
+const SWITCHES: Text = Text::new("Switches", "开关");
+pub(crate) const SEED: Text = Text::new("Seed", "随机种子");
+const RESEED: Text = Text::new("Another seed", "换一个种子");
+const SEED_BAD: Text = Text::new(
+    "A seed is a whole number, zero or more, or least.",
+    "种子须为不小于零的整数，或 least。",
+);
+const SEED_GLOSS: Text = Text::new(
+    "Sets every network delay and random wait. With least, each is as short as possible.",
+    "决定每次网络延迟和随机等待的长短；least 表示全部取最小值。",
+);
 
 /// Draws the settings outside [`App`](crate::page::shell::view::app::App), without sliders.
 pub fn settings_panel(props: &BoardProps) -> Html {
@@ -25,7 +39,6 @@ pub fn settings_panel(props: &BoardProps) -> Html {
 }
 
 pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
-    let ui = Ui::of(props.lang);
     let run = props.run.look();
     let setup = run.setup();
     let switches = setup.settings.knobs().switches;
@@ -40,7 +53,7 @@ pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
             <button type="button" class="undo" aria-disabled={(!props.run.can_undo()).to_string()}
                 onclick={on_click(&props.act, Act::Play(PlayAct::Undo))}>{ UNDO.say(props.lang) }</button>
             <label class="field">
-                <span>{ ui.protocol }</span>
+                <span>{ PROTOCOL.say(props.lang) }</span>
                 <select onchange={choose}>
                     { for ARENAS.iter().map(|arena| html! {
                         <optgroup label={arena.title.say(props.lang)}>
@@ -56,11 +69,11 @@ pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
             </label>
             <p class="gloss">{ HOW.say(props.lang) }</p>
             { numbers(props.lang, &setup.settings, sliders) }
-            if !switches.is_empty() { <h3>{ ui.switches }</h3> }
+            if !switches.is_empty() { <h3>{ SWITCHES.say(props.lang) }</h3> }
             { for switches.iter().map(|switch| choice(props, &setup.settings, switch)) }
             <Seed seed={setup.seed} />
             <p class="buttons-row">
-                <button type="button" class="link" onclick={on_click(&props.act, Act::Dialog(Some(Dialog::Limits)))}>{ ui.limits }</button>
+                <button type="button" class="link" onclick={on_click(&props.act, Act::Dialog(Some(Dialog::Limits)))}>{ NOT_MODELLED.say(props.lang) }</button>
             </p>
         </div>
     }
@@ -68,7 +81,6 @@ pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
 
 /// Draws a switch's values side by side, and marks the common mistake.
 fn choice(props: &BoardProps, settings: &Settings, switch: &'static Switch) -> Html {
-    let ui = Ui::of(props.lang);
     let now = settings.get(switch.name);
     let tells = props.run.script_to_cure().is_none(); // Hide a mistake that the user must find.
     let value = |value: &'static Choice| {
@@ -79,7 +91,7 @@ fn choice(props: &BoardProps, settings: &Settings, switch: &'static Switch) -> H
             <label class={classes!(chosen.then_some("chosen"), is_mistake.then_some("mistake"))}>
                 <input type="radio" name={switch.name} value={value.name} checked={chosen} onchange={set} />
                 <span>{ value.title.say(props.lang) }</span>
-                if is_mistake { <small>{ ui.mistake }</small> }
+                if is_mistake { <small>{ THE_MISTAKE.say(props.lang) }</small> }
             </label>
         }
     };
@@ -111,7 +123,6 @@ struct SeedProps {
 #[component]
 fn Seed(props: &SeedProps) -> Html {
     let (lang, act) = (use_lang(), use_act());
-    let ui = Ui::of(lang);
     let wrong = use_state(|| false);
     let set = {
         let (act, wrong) = (act.clone(), wrong.clone());
@@ -127,14 +138,14 @@ fn Seed(props: &SeedProps) -> Html {
     let seed = props.seed;
     html! {
         <div class="field">
-            <label for="set-seed">{ ui.seed }</label>
+            <label for="set-seed">{ SEED.say(lang) }</label>
             <span class="with-button">
                 <input id="set-seed" type="text" inputmode="text" autocomplete="off" value={seed.to_string()}
                     onchange={set} aria-describedby="hint-seed" aria-invalid={wrong.to_string()} />
-                <button type="button" onclick={on_click(&act, Act::NextSeed)}>{ ui.reseed }</button>
+                <button type="button" onclick={on_click(&act, Act::NextSeed)}>{ RESEED.say(lang) }</button>
             </span>
             <small id="hint-seed" class={classes!(wrong.then_some("wrong"))}>
-                { if *wrong { ui.seed_bad } else { ui.seed_gloss } }
+                { if *wrong { SEED_BAD.say(lang) } else { SEED_GLOSS.say(lang) } }
             </small>
         </div>
     }

@@ -2,7 +2,7 @@
 
 use faultline_engine::explain::what_if::Dial;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text, Ui, narrate, what_if};
+use faultline_engine::words::{Lang, Text, narrate, what_if};
 use faultline_kernel::Span;
 use faultline_lab::tracks::TrackStretch;
 use faultline_protocols::settings::{Quantity, Settings};
@@ -20,6 +20,7 @@ const PENDING: Text = Text::new("Trying other values …", "正在尝试其他�
 const NO_DIFFERENCE: Text = Text::new("No difference here. {}.", "在这里没有影响。{}。");
 const NO_LENGTH: Text =
     Text::new("Write a length, such as 40s or 500ms.", "请填写时长，例如 40s 或 500ms。");
+const WORKLOAD: Text = Text::new("Times and counts", "时间与数量");
 
 /// Draws the lengths of the faults, and the protocol's times and counts.
 pub(crate) fn numbers(lang: Lang, settings: &Settings, sliders: &[NumberSlider]) -> Html {
@@ -46,7 +47,7 @@ pub(crate) fn numbers(lang: Lang, settings: &Settings, sliders: &[NumberSlider])
                 <h3>{ FAULTS.say(lang) }</h3>
                 <div class="fault-lengths">{ for faults }</div>
             }
-            <h3>{ Ui::of(lang).workload }</h3>
+            <h3>{ WORKLOAD.say(lang) }</h3>
             <div>{ for settings.knobs().quantities.iter().map(setting) }</div>
         </>
     }

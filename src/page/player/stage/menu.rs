@@ -6,7 +6,6 @@ use std::rc::Rc;
 use faultline_engine::Timeline;
 use faultline_engine::script::TryKind;
 use faultline_engine::words::Text;
-use faultline_engine::words::diagram::diagram;
 use faultline_kernel::{Action, NodeId, Span};
 use faultline_pictures::stage::{Envelope, Icon, Point, around};
 use yew::prelude::*;
@@ -17,7 +16,7 @@ use super::touch::{Target, Touch};
 use crate::page::places::playground::{RequestButton, cluster};
 use crate::page::player::menu::content::MenuSubject;
 use crate::page::player::menu::view::MenuView;
-use crate::page::player::menu::{FaultMenu, MenuChoice};
+use crate::page::player::menu::{DELIVER_NOW, FaultMenu, MenuChoice};
 use crate::page::player::selection::Selection;
 use crate::page::state::Act;
 use crate::page::state::message::Message;
@@ -72,7 +71,7 @@ pub(super) fn for_pull(motion: &Motion, envelope: &Envelope, to: Point) -> MenuC
     if is_at_door {
         let deliver = MenuChoice::new(
             Icon::RESUME,
-            diagram(motion.survey.lang).deliver_now,
+            DELIVER_NOW.say(motion.survey.lang),
             &[Action::Deliver(envelope.at)],
         );
         return match for_move(motion, Target::Message(envelope.number)) {

@@ -2,20 +2,27 @@
 
 use faultline_engine::own_code::grid;
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::words::why::WHY;
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lab::Command;
 use faultline_protocols::Arena;
 use faultline_protocols::ledger::{Books, Law, Settlement};
 use faultline_protocols::playground::{Playground, REQUESTS};
 use yew::prelude::*;
 
-use super::laws::ask;
+use super::laws::{BROKEN_AT, ask};
 use crate::page::places::playground::cluster::Quorum;
 use crate::page::player::run::Run;
 use crate::page::player::say;
 use crate::page::state::Act;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::on_click;
+
+const GO_TO_STEP: Text = Text::new("Go to step {}", "转到第 {} 步");
+const LEDGER: Text = Text::new("Ledger", "账本");
+const NOT_BEGUN: Text = Text::new("Nothing has happened yet", "还没有发生任何事");
+const MONEY: Text = Text::new("Money created or lost", "凭空多出或丢失的钱");
+const NONE_LOST: Text = Text::new("none", "无");
 
 #[derive(Properties, PartialEq)]
 pub struct BoardProps {
@@ -72,12 +79,14 @@ pub fn board(props: &BoardProps) -> Html {
 
 /// Draws the verdict, with its own Why? button if `has_why` is true.
 pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
-    let ui = Ui::of(props.lang);
     let run = props.run.look();
     let mut books = run.world().books();
     let (arena, calls) = (run.setup().entry.arena, run.world().calls());
-    let title =
-        if calls.is_empty() { ui.ledger } else { Text::new("Calls", "调用").say(props.lang) };
+    let title = if calls.is_empty() {
+        LEDGER.say(props.lang)
+    } else {
+        Text::new("Calls", "调用").say(props.lang)
+    };
     let breaks = run.broken();
     let bad = !breaks.is_empty();
     let laws = breaks.iter().map(|(law, _)| *law);
@@ -99,7 +108,7 @@ pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
     let is_stuck = Quorum::of(&run).is_some_and(|quorum| !quorum.has_majority());
     let is_unsettled = is_stuck || run.is_unsettled();
     if run.position() == 0 && !bad {
-        headline = ui.not_begun.to_owned();
+        headline = NOT_BEGUN.say(props.lang).to_owned();
     }
     let untested = props.run.untested(props.lang);
     let lacks_logic = !grid::missing_logic(run.setup()).is_empty();
@@ -119,7 +128,7 @@ pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
     let is_pending = untested.is_empty() && !bad && (run.position() == 0 || is_unsettled);
     let class = classes!(class, is_pending.then_some("pending"));
     let has_balances = narrate::has_balances(&run);
-    let drift = say::drift(ui, books.drift());
+    let drift = say::drift(props.lang, books.drift());
     html! {
         <section {class} aria-labelledby="board-title">
             <h2 id="board-title">{ title }</h2>
@@ -129,12 +138,12 @@ pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
             </p>
             <p class="headline-link">
                 if let Some((law, step)) = run.headline_law() {
-                    <button type="button" class="link" title={(ui.go_to_step)(step)}
+                    <button type="button" class="link" title={fill(GO_TO_STEP.say(props.lang), &[step.to_string()])}
                         onclick={on_click(&props.act, Act::Seek(step as usize))}>
-                        { (ui.broken_at)(step) }
+                        { fill(BROKEN_AT.say(props.lang), &[step.to_string()]) }
                     </button>
                     if has_why {
-                        <button type="button" class="small" aria-keyshortcuts="w" onclick={on_click(&props.act, ask(Command::Why(law.name.into())))}>{ ui.why }</button>
+                        <button type="button" class="small" aria-keyshortcuts="w" onclick={on_click(&props.act, ask(Command::Why(law.name.into())))}>{ WHY.say(props.lang) }</button>
                     }
                 }
             </p>
@@ -160,8 +169,8 @@ pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
                     }
                 }) }
                 if !books.accounts.is_empty() { <div class={classes!("drift", drift.is_some().then_some("bad"))}>
-                    <dt>{ ui.money }</dt>
-                    <dd>{ drift.unwrap_or_else(|| ui.none_lost.to_owned()) }</dd>
+                    <dt>{ MONEY.say(props.lang) }</dt>
+                    <dd>{ drift.unwrap_or_else(|| NONE_LOST.say(props.lang).to_owned()) }</dd>
                 </div> }
             </dl>
         </section>

@@ -1,8 +1,9 @@
 //! The laws, and whether this run keeps them.
 
 use faultline_engine::script::{LawReport, judge};
-use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Ui};
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::why::WHY;
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lab::Command;
 use faultline_protocols::ledger::{Law, Verdict};
 use yew::prelude::*;
@@ -12,15 +13,17 @@ use crate::page::state::{Act, LabAct};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::on_click;
 
+pub(super) const BROKEN_AT: Text = Text::new("broken at step {}", "第 {} 步出错");
+pub(crate) const LAWS: Text = Text::new("Laws", "不变量");
+
 pub fn laws(props: &BoardProps) -> Html {
-    let ui = Ui::of(props.lang);
     let run = props.run.look();
     let row = |report: LawReport| {
         row(props.lang, report.law, report.verdict, report.broken_at, &props.act)
     };
     html! {
         <section class="panel laws" aria-labelledby="laws-title">
-            <h2 id="laws-title">{ ui.laws }</h2>
+            <h2 id="laws-title">{ LAWS.say(props.lang) }</h2>
             <ul>{ for judge(&run).into_iter().map(row) }</ul>
         </section>
     }
@@ -32,11 +35,10 @@ pub(crate) fn ask(command: Command) -> Act {
 }
 
 fn row(lang: Lang, law: Law, verdict: Verdict, broken: Option<u32>, act: &Callback<Act>) -> Html {
-    let ui = Ui::of(lang);
-    let (class, drawing, word) = match verdict {
-        Verdict::Holds => ("holds", Icon::Good, ui.holds),
-        Verdict::Undecided => ("open", Icon::Open, ui.undecided),
-        Verdict::Broken => ("broken", Icon::Bad, ui.broken),
+    let (class, drawing) = match verdict {
+        Verdict::Holds => ("holds", Icon::Good),
+        Verdict::Undecided => ("open", Icon::Open),
+        Verdict::Broken => ("broken", Icon::Bad),
     };
     html! {
         <li {class}>
@@ -45,13 +47,13 @@ fn row(lang: Lang, law: Law, verdict: Verdict, broken: Option<u32>, act: &Callba
             if let Some(step) = broken {
                 <span class="verdict">
                     <button type="button" class="link" onclick={on_click(act, Act::Seek(step as usize))}>
-                        { (ui.broken_at)(step) }
+                        { fill(BROKEN_AT.say(lang), &[step.to_string()]) }
                     </button>
                     <button type="button" class="why" onclick={on_click(act, ask(Command::Why(law.name.into())))}
-                        aria-label={labelled(lang, ui.why, law.title.say(lang))}>{ ui.why }</button>
+                        aria-label={labelled(lang, WHY.say(lang), law.title.say(lang))}>{ WHY.say(lang) }</button>
                 </span>
             } else {
-                <span class="verdict">{ word }</span>
+                <span class="verdict">{ narrate::verdict_word(lang, verdict) }</span>
             }
         </li>
     }

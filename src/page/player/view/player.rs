@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_engine::script::View;
-use faultline_engine::words::Ui;
+use faultline_engine::words::Text;
 use faultline_lessons::ReviewTask;
 use faultline_pictures::scene::Frame;
 use faultline_protocols::program::Language;
@@ -42,6 +42,8 @@ use crate::page::questions::why;
 use crate::page::state::{Act, Dialog, DisplayMode, State};
 use crate::page::widgets::context::use_act;
 use crate::page::widgets::named::point_out;
+
+const THE_RUN: Text = Text::new("The run", "运行画面");
 
 /// The number of machines from which the stage also needs the timeline's space.
 const CROWD: usize = 7;
@@ -165,7 +167,7 @@ pub(crate) fn Player(props: &PlayerProps) -> Html {
                     { panes.buttons(state, has_lanes) }
                     { remote(state, &act) }
                 </div>
-                <section class="stage" aria-label={Ui::of(lang).stage}>
+                <section class="stage" aria-label={THE_RUN.say(lang)}>
                     { challenge(state, &act) }
                     { run_label(state) }
                     { fix_note(state) }

@@ -1,12 +1,11 @@
 //! The containers of the stage and the timeline.
 
 use faultline_engine::script::View;
-use faultline_engine::words::Ui;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::places::teach::view::class::class_orders;
-use crate::page::player::diagram::TimelineView;
+use crate::page::player::diagram::{DIAGRAM, TimelineView};
 use crate::page::player::hand::HeldFault;
 use crate::page::player::hand::view::HandView;
 use crate::page::player::hand::view::goal::goal_lanes;
@@ -59,7 +58,7 @@ pub fn timeline_place(
     size: (i32, i32),
 ) -> Html {
     html! {
-        <div class="diagram-place" ref={place} role="group" aria-label={Ui::of(state.lang).diagram}>
+        <div class="diagram-place" ref={place} role="group" aria-label={DIAGRAM.say(state.lang)}>
             if size.0 > 0 && state.shows_goal_lanes() {
                 { goal_lanes(state) }
             } else if size.0 > 0 {

@@ -5,11 +5,12 @@ use std::rc::Rc;
 
 use faultline_engine::run::partition;
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, Ui, narrate, stage};
+use faultline_engine::words::{Lang, Text, narrate, stage};
 use faultline_engine::{By, Timeline};
 use faultline_kernel::{InFlight, TimerChange};
 use faultline_pictures::key_moments::KeyMoment;
 use faultline_pictures::scene::slots::Slots;
+use faultline_protocols::ledger::Verdict;
 use faultline_protocols::simulation::StepRecord;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -24,6 +25,16 @@ use crate::page::widgets::named::coloured;
 use crate::page::widgets::on_click;
 
 const WIRE_TEXT: Text = Text::new("Wire text", "报文");
+pub(crate) const BY_SCRIPT: Text = Text::new("by the script", "脚本");
+pub(crate) const STEPS: Text = Text::new("Steps", "步骤");
+const BEFORE_FIRST: Text = Text::new(
+    "Before the first step: every node has just started.",
+    "第一步之前：所有节点都刚刚启动。",
+);
+const BY_HAND: Text = Text::new("by hand", "手动");
+const SENDS: Text = Text::new("sends", "发送");
+const SETS_TIMER: Text = Text::new("sets timer", "设置定时器：");
+const CANCELS_TIMER: Text = Text::new("cancels timer", "取消定时器：");
 
 /// The number of steps listed before the current step.
 const LISTED: usize = 12;
@@ -31,7 +42,6 @@ const LISTED: usize = 12;
 /// Draws the current step's caption, which screen readers announce.
 pub fn caption(props: &BoardProps) -> Html {
     let run = props.run.look();
-    let ui = Ui::of(props.lang);
     let names = run.world().names();
     let split = partition::at(run.branch().log(), run.position(), &run.world().machines());
     let text = match narrate::caption(props.lang, &run) {
@@ -41,7 +51,7 @@ pub fn caption(props: &BoardProps) -> Html {
         ),
         Some(_) if let Some(summary) = summary(props.lang, &props.run) => summary,
         Some(caption) => caption,
-        None => ui.before_first.to_owned(),
+        None => BEFORE_FIRST.say(props.lang).to_owned(),
     };
     // The key creates a new element for each caption. Words that move within one element would
     // count as a layout shift.
@@ -113,7 +123,6 @@ pub fn use_steps(state: &State) -> List {
 }
 
 pub fn steps(props: &BoardProps, list: &List) -> Html {
-    let ui = Ui::of(props.lang);
     let run = props.run.look();
     let here = run.position();
     // List no later steps, which may give away the answer to a question.
@@ -126,9 +135,9 @@ pub fn steps(props: &BoardProps, list: &List) -> Html {
     };
     html! {
         <section class="panel steps" aria-labelledby="steps-title">
-            <h2 id="steps-title">{ ui.steps }</h2>
+            <h2 id="steps-title">{ STEPS.say(props.lang) }</h2>
             if here == 0 {
-                <p class="gloss">{ ui.before_first }</p>
+                <p class="gloss">{ BEFORE_FIRST.say(props.lang) }</p>
             }
             <ol ref={&list.element} start={first.to_string()}>{ for (first..=here).zip(slots).map(line) }</ol>
         </section>
@@ -152,12 +161,11 @@ fn item(
     slot: usize,
     record: &StepRecord,
 ) -> Html {
-    let ui = Ui::of(props.lang);
     let current = step == run.position();
     let by = run.branch().log().get(step - 1).map(|entry| entry.by);
     let by = match by {
-        Some(By::Hand { .. }) => Some(ui.by_hand),
-        Some(By::Rule(_)) => Some(ui.by_script),
+        Some(By::Hand { .. }) => Some(BY_HAND.say(props.lang)),
+        Some(By::Rule(_)) => Some(BY_SCRIPT.say(props.lang)),
         _ => None,
     };
     let breaks = run.index().breaks().iter().filter(|(_, at)| *at as usize == step);
@@ -170,7 +178,7 @@ fn item(
                     { narrate::step_sentence(props.lang, names, record) }
                     if let Some(by) = by { <small class="by">{ by }</small> }
                     { for breaks.map(|(law, _)| html! {
-                        <small class="breaks">{ labelled(props.lang, ui.broken, law.title.say(props.lang)) }</small>
+                        <small class="breaks">{ labelled(props.lang, narrate::verdict_word(props.lang, Verdict::Broken), law.title.say(props.lang)) }</small>
                     }) }
                 </span>
                 <span class="when">{ say::seconds(run.index().time(step)) }</span>
@@ -182,21 +190,20 @@ fn item(
 
 /// Draws the messages that a step sent, and the timers that it set or cancelled.
 fn effects(lang: Lang, names: &[String], record: &StepRecord) -> Html {
-    let ui = Ui::of(lang);
     if record.sent.is_empty() && record.timers.is_empty() {
         return Html::default();
     }
     let sent = record.sent.iter().map(|sent| {
         let to = names.get(sent.at.to.index()).map_or("", String::as_str);
-        html! { <li>{ ui.sends }{ " → " }{ to }{ " " }<code>{ &sent.text }</code></li> }
+        html! { <li>{ SENDS.say(lang) }{ " → " }{ to }{ " " }<code>{ &sent.text }</code></li> }
     });
     let timers = record.timers.iter().map(|(timer, change)| {
         let name = narrate::phrase(lang, &timer.title());
         match change {
             TimerChange::Set(span) => html! {
-                <li>{ ui.sets_timer }{ " " }<b>{ name }</b>{ " " }{ narrate::span(lang, *span) }</li>
+                <li>{ SETS_TIMER.say(lang) }{ " " }<b>{ name }</b>{ " " }{ narrate::span(lang, *span) }</li>
             },
-            TimerChange::Cancelled => html! { <li>{ ui.cancels_timer }{ " " }<b>{ name }</b></li> },
+            TimerChange::Cancelled => html! { <li>{ CANCELS_TIMER.say(lang) }{ " " }<b>{ name }</b></li> },
         }
     });
     html! { <ul class="effects">{ for sent.chain(timers) }</ul> }

@@ -1,7 +1,8 @@
 //! The playback controls: step, play and seek.
 
 use faultline_engine::run::partition::gesture;
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
 use faultline_engine::{News, Timeline};
 use faultline_lab::Command;
 use faultline_pictures::scene;
@@ -19,6 +20,15 @@ use crate::page::widgets::on_click;
 
 const AGAIN: Text = Text::new("Play again", "再看一遍");
 const LIVE: Text = Text::new("Live", "实时");
+pub(crate) const PLAY: Text = Text::new("Play", "播放");
+const STOP_PLAYING: Text = Text::new("Stop playing", "停止播放");
+const TRANSPORT: Text = Text::new("Transport", "播放控制");
+const TO_START: Text = Text::new("To the start", "回到开头");
+const BACK: Text = Text::new("One step back", "后退一步");
+const STEP: Text = Text::new("One step", "前进一步");
+const TO_END: Text = Text::new("To the end", "到结尾");
+const SCRUBBER: Text = Text::new("Step", "步骤");
+const SPEED: Text = Text::new("Speed", "速度");
 
 /// The label of a second Why?, which only the keyboard meets. It saves the long way from Play back to the verdict.
 const ASK_WHY: Text = Text::new("Ask why (w)", "查看原因（w）");
@@ -26,7 +36,7 @@ const ASK_WHY: Text = Text::new("Ask why (w)", "查看原因（w）");
 const MOST_MARKS: usize = 40;
 
 pub fn transport(state: &State, act: &Callback<Act>) -> Html {
-    let (ui, lang) = (Ui::of(state.lang), state.lang);
+    let lang = state.lang;
     let run = state.run().look();
     let (here, last) = (run.position(), run.len());
     let ended = !state.playing
@@ -41,18 +51,18 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
         }
     };
     let (play, play_icon) = match state.playing {
-        true => (ui.pause_playing, icon(Icon::Pause)),
+        true => (STOP_PLAYING.say(lang), icon(Icon::Pause)),
         false if state.has_film_ended() => (AGAIN.say(lang), icons::endless()),
-        false => (ui.play, icon(Icon::Play)),
+        false => (PLAY.say(lang), icon(Icon::Play)),
     };
     html! {
-        <section class="transport" aria-label={ui.transport}>
+        <section class="transport" aria-label={TRANSPORT.say(lang)}>
                 <div class="group">
-                    { button(ui.to_start, icon(Icon::Start), "far", here == 0, Act::ToStart) }
-                    { button(ui.back, icon(Icon::Back), "", here == 0, Act::Back) }
+                    { button(TO_START.say(lang), icon(Icon::Start), "far", here == 0, Act::ToStart) }
+                    { button(BACK.say(lang), icon(Icon::Back), "", here == 0, Act::Back) }
                     { button(play, play_icon, "primary", false, Act::TogglePlay) }
-                    { button(ui.step, icon(Icon::Step), "", ended, Act::Step) }
-                    { button(ui.to_end, icon(Icon::End), "far", ended, Act::ToEnd) }
+                    { button(STEP.say(lang), icon(Icon::Step), "", ended, Act::Step) }
+                    { button(TO_END.say(lang), icon(Icon::End), "far", ended, Act::ToEnd) }
                 </div>
                 if state.is_free() && state.why.is_none() && !run.broken().is_empty() {
                     <button type="button" class="tab-only" onclick={on_click(act, ask(Command::Why(String::new())))}>{ ASK_WHY.say(lang) }</button>
@@ -61,7 +71,7 @@ pub fn transport(state: &State, act: &Callback<Act>) -> Html {
                 if state.is_endless() { <Live is_live={state.playing && here == last} /> }
                 <p class="clock">
                     <span class="time">{ scene::clock(lang, run.now()) }</span>
-                    <span class="count" data-short={format!("{here}/{last}")}>{ (ui.step_of)(here, last) }</span>
+                    <span class="count" data-short={format!("{here}/{last}")}>{ step_of(lang, here, last) }</span>
                 </p>
                 <div class="group minor">
                     { speed_choice(state.speed, lang, act) }
@@ -86,7 +96,6 @@ fn Live(LiveProps { is_live }: &LiveProps) -> Html {
 
 /// Draws a slider over all steps, with marks for faults, forks and broken laws.
 fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Html {
-    let ui = Ui::of(lang);
     let last = run.len();
     let drag = act.reform(|event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
@@ -94,7 +103,7 @@ fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Htm
     });
     let at = |step: usize| format!("{}%", decimal((step * 100_000 / last.max(1)) as i64, 3));
     let words =
-        format!("{}, {}", (ui.step_of)(run.position(), last), scene::clock(lang, run.now()));
+        format!("{}, {}", step_of(lang, run.position(), last), scene::clock(lang, run.now()));
     let breaks = run.index().standing_breaks(seen).map(|(_, step)| at(*step as usize));
     let news = run.index().news().iter().take_while(|(step, _)| *step as usize <= seen);
     // The cuts of one gesture have one mark.
@@ -116,7 +125,7 @@ fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Htm
             </svg>
             <input
                 type="range" min="0" max={last.to_string()} step="1" value={run.position().to_string()}
-                aria-label={ui.scrubber} aria-valuetext={words} oninput={drag}
+                aria-label={SCRUBBER.say(lang)} aria-valuetext={words} oninput={drag}
             />
         </div>
     }
@@ -128,10 +137,15 @@ fn speed_choice(now: Speed, lang: Lang, act: &Callback<Act>) -> Html {
         Act::Speed(Speed::labelled(&select.value()).unwrap_or_default())
     });
     html! {
-        <select aria-label={Ui::of(lang).speed} title={Ui::of(lang).speed} onchange={choose}>
+        <select aria-label={SPEED.say(lang)} title={SPEED.say(lang)} onchange={choose}>
             { for Speed::ALL.into_iter().map(|speed| html! {
                 <option value={speed.label()} selected={speed == now}>{ speed.label() }</option>
             }) }
         </select>
     }
+}
+
+fn step_of(lang: Lang, step: usize, steps: usize) -> String {
+    let text = Text::new("step {} of {}", "第 {} / {} 步");
+    fill(text.say(lang), &[step.to_string(), steps.to_string()])
 }

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use faultline_engine::explain::weak_spots::SpotPlan;
 use faultline_engine::script::FixableScript;
-use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{BranchId, Timeline};
 use faultline_lab::rivals::{RivalReport, RivalScript, RivalsAsk, RunOutcome, protocols_beside};
 use faultline_lab::weak_spots::words;
@@ -19,6 +20,7 @@ use crate::page::state::State;
 const BEFORE: Text = Text::new("The run before", "改动前的运行");
 const UNFIXED: Text = Text::new("The lesson’s run without the fix", "本课修复前的运行");
 const NO_OUTCOME: Text = Text::new("Select it to see the outcome", "点开查看结果");
+const FORKED: Text = Text::new("from {}, after step {}", "自“{}”第 {} 步之后分出");
 
 /// The list of runs to compare with, and the request that asks the worker for their outcomes.
 #[derive(Clone, Default, PartialEq)]
@@ -196,12 +198,15 @@ impl State {
     }
 
     fn rows_of_branches(&self) -> Vec<RivalRow> {
-        let (mut run, ui) = (self.run().look().clone(), Ui::of(self.lang));
+        let mut run = self.run().look().clone();
         let branches = (0..run.branches().len()).map(BranchId);
         let row = |id| {
             run.switch(id);
-            let name = |id| branch_name(&run, id, ui.branch);
-            let fork = run.branch().parent.map(|(from, step)| (ui.forked)(&name(from), step));
+            let name = |id| branch_name(self.lang, &run, id);
+            let fork = run
+                .branch()
+                .parent
+                .map(|(from, step)| fill(FORKED.say(self.lang), &[name(from), step.to_string()]));
             let script = RivalScript::Begun(scripts::whole(&run));
             RivalRow {
                 remark: fork.unwrap_or_default(),

@@ -1,15 +1,15 @@
 //! Draws the list of the runs to compare with, as a dialog.
 
+use faultline_engine::words::Text;
 use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Text, Ui};
 use faultline_lab::rivals::RunOutcome;
 use faultline_lab::sheet::Tone;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::CompareMessage;
 use super::list::{RivalGroup, RivalList, RivalRow};
 use super::view::COMPARE_WITH;
+use super::{COMPARE_ALL, CompareMessage};
 use crate::page::shell::route::Route;
 use crate::page::state::message::Message;
 use crate::page::state::{Act, OpenRun, State};
@@ -26,6 +26,9 @@ const ONE_RUN: Text = Text::new(
 const PENDING: Text = Text::new("Running…", "运行中……");
 const SHOW: Text = Text::new("Show", "切换");
 const SHOWN: Text = Text::new("shown", "当前");
+const RUNS: Text = Text::new("Runs and branches", "运行与分支");
+const CLOSE_RUN: Text = Text::new("Close this run", "关闭此运行");
+const BRANCH_NAME: Text = Text::new("Name of this branch", "此分支的名称");
 
 /// Draws the list, if it is open.
 pub(crate) fn rival_list(state: &State, send: &Callback<Message>) -> Html {
@@ -45,7 +48,6 @@ impl RivalListView<'_> {
     #[inline(never)]
     fn dialog(&self) -> Html {
         let (lang, run) = (self.state.lang, self.state.run().look());
-        let ui = Ui::of(lang);
         let on_close = self.send.reform(|()| Message::Compare(CompareMessage::CloseList));
         let runs = self.rows(|group| matches!(group, RivalGroup::Run(_)));
         let branches = self.rows(|group| matches!(group, RivalGroup::Branch(_)));
@@ -53,10 +55,10 @@ impl RivalListView<'_> {
             <Modal title={COMPARE_WITH.say(lang)} {lang} {on_close}>
                 <div class="rivals" aria-busy={self.list.is_pending().to_string()}>
                     <p class="gloss">{ ONE_RUN.say(lang) }</p>
-                    <Link to={Route::Protocols(run.setup().entry.arena)}>{ ui.every_protocol }</Link>
+                    <Link to={Route::Protocols(run.setup().entry.arena)}>{ COMPARE_ALL.say(lang) }</Link>
                     { section(None, self.rows(|group| group == RivalGroup::Before)) }
                     { section(Some(SETUPS.say(lang)), self.rows(|group| group == RivalGroup::Fix)) }
-                    if runs.len() > 1 || branches.len() > 1 { <h3>{ ui.runs }</h3> }
+                    if runs.len() > 1 || branches.len() > 1 { <h3>{ RUNS.say(lang) }</h3> }
                     if runs.len() > 1 { <ul class="run-list">{ runs }</ul> }
                     if branches.len() > 1 {
                         <ul class="branch-list">{ branches }</ul>
@@ -95,7 +97,7 @@ impl RivalListView<'_> {
                         onclick={self.sends(Message::Compare(CompareMessage::Show(at, branch)))}>{ SHOW.say(lang) }</button>
                 }
                 if let RivalGroup::Run(at) = row.group {
-                    <button type="button" class="quiet small" aria-label={label(Ui::of(lang).close_run)}
+                    <button type="button" class="quiet small" aria-label={label(CLOSE_RUN.say(lang))}
                         onclick={self.sends(Message::Act(Act::CloseRun(OpenRun(runs[at].clone()))))}>{ icon(Icon::Close) }</button>
                 }
             </li>
@@ -112,7 +114,7 @@ impl RivalListView<'_> {
         // The input has no `value`, or each outcome that arrives would overwrite what the user is typing.
         html! {
             <label class="field">
-                <span>{ Ui::of(self.state.lang).branch_name }</span>
+                <span>{ BRANCH_NAME.say(self.state.lang) }</span>
                 <input type="text" maxlength="60" placeholder={run.branch().name.clone()} {onchange} />
             </label>
         }

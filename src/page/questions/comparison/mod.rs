@@ -14,7 +14,7 @@ use faultline_engine::catalog::Setup;
 use faultline_engine::explain::weak_spots::MOST_PLAYED;
 use faultline_engine::replay::interference;
 use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{BranchId, Timeline};
 use faultline_lab::rivals::{DOES_NOT_FIT, RivalScript, RunOutcome};
 use faultline_protocols::settings::Setting;
@@ -23,12 +23,15 @@ use faultline_protocols::weakness::Weakness;
 use super::picture_link::played_link;
 use crate::page::places::playground::acts::seek_result;
 use crate::page::player::run::Run;
+use crate::page::player::settings::form::SEED;
 use crate::page::shell::route::Route;
 use crate::page::state::State;
 
 pub(crate) use list::Rivals;
 pub(crate) use list_view::rival_list;
 pub(crate) use view::{ShareComparison, button};
+
+pub(crate) const COMPARE_ALL: Text = Text::new("Compare all protocols", "比较所有协议");
 
 /// The word in a link between the lower run and the upper one.
 pub(crate) const VERSUS: &str = "/versus/";
@@ -120,7 +123,7 @@ impl RunComparison {
             differences.extend(Some(safeguards(lang, own, other)).filter(|it| !it.is_empty()));
         }
         if own.seed != other.seed {
-            differences.push(labelled(lang, Ui::of(lang).seed, &own.seed.to_string()));
+            differences.push(labelled(lang, SEED.say(lang), &own.seed.to_string()));
         }
         if own == other {
             let [own, others] =

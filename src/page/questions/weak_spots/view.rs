@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_engine::explain::weak_spots::{MOST_MAPPED, Spot, SpotFault, SpotOutcome, SpotPlan};
 use faultline_engine::words::stage::HOW_LONG;
 use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use faultline_kernel::{Span, sorted};
 use faultline_lab::Command;
 use faultline_lab::weak_spots::words;
@@ -19,7 +19,7 @@ use super::length_field::LengthField;
 use super::poster::poster;
 use super::{ShownMap, SpotsMessage};
 use crate::page::player::diagram::shapes::px;
-use crate::page::player::diagram::use_size;
+use crate::page::player::diagram::{DIAGRAM, use_size};
 use crate::page::player::menu::lengths::Timers;
 use crate::page::player::run::Run;
 use crate::page::player::view::laws::ask;
@@ -309,7 +309,7 @@ pub(super) fn MapLanes(
             if let Some(scene) = &laid.0 {
                 <svg class="diagram-drawing" width={px(scene.frame.width * factor)} height={px((scene.frame.height - CROPPED.1) * factor)}
                     viewBox={format!("0 {} {} {}", px(CROPPED.0), px(scene.frame.width), px(scene.frame.height - CROPPED.1))} role="group"
-                    aria-label={Ui::of(*lang).diagram}>{ drawing::lanes(scene, plan, map, *lang) }</svg>
+                    aria-label={DIAGRAM.say(*lang)}>{ drawing::lanes(scene, plan, map, *lang) }</svg>
             }
         </div>
     }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_engine::Timeline;
 use faultline_engine::words::report::{explained_report, incident_report};
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use faultline_pictures::explanation::Explanation;
 use yew::prelude::*;
 
@@ -16,6 +16,7 @@ use crate::page::shell::view::export::{Export, Format, use_exports};
 use crate::page::shell::view::share::{Copied, ShareLink, TIMELINE, picture_sharing, use_link};
 
 const LINK: Text = Text::new("Link to this explanation", "这份原因分析的链接");
+pub(crate) const COPY_REPORT: Text = Text::new("Copy as incident report", "复制为事故报告");
 const PICTURES: [(Format, Text); 2] = [
     (Format::Png, Text::new("Explanation as PNG", "导出原因分析 PNG")),
     (Format::Svg, Text::new("Explanation as SVG", "导出原因分析 SVG")),
@@ -90,7 +91,7 @@ pub(crate) struct ShareWhyProps {
 /// Draws the Share dialog of Why?. For a recap, adds only the picture exports to the lesson's dialog.
 #[component]
 pub(crate) fn ShareWhy(ShareWhyProps { why }: &ShareWhyProps) -> Html {
-    let (lang, title) = (why.lang, Ui::of(why.lang).report);
+    let (lang, title) = (why.lang, COPY_REPORT.say(why.lang));
     let whole = use_memo((), |()| why.shown.copy_at_last_step());
     let mut link = use_link(&whole);
     let picture = |format| Export::Picture(format, "why", why.picture());

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Text, Ui};
 use faultline_lab::run_text::RunTextAsk;
 use faultline_pictures::explanation::NumberedSentence;
 use faultline_protocols::program::Language;
@@ -23,6 +23,7 @@ use crate::page::widgets::busy;
 use crate::page::widgets::context::{Link, use_send};
 use crate::page::widgets::focus::focus_without_scrolling;
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::modal::CLOSE;
 use crate::page::widgets::named::coloured;
 use crate::page::widgets::prose::prose;
 
@@ -82,7 +83,7 @@ fn WhyHeadline(WhyProps { why, .. }: &WhyProps) -> Html {
             <h2 tabindex="-1" ref={heading}>{ &why.explanation.headline }</h2>
             <p class="why-known" role="status">{ known_as(why) }</p>
             if !why.is_recap {
-                <button type="button" class="quiet" aria-label={Ui::of(why.lang).close}
+                <button type="button" class="quiet" aria-label={CLOSE.say(why.lang)}
                     onclick={send.reform(|_| Message::Why(WhyMessage::Close))}>{ icon(Icon::Close) }</button>
             }
         </div>

@@ -1,9 +1,10 @@
 //! The bar at the top: the four places, Share, language, theme and help.
 
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use yew::prelude::*;
 
 use super::help::HELP;
+use super::share::SHARE;
 use crate::page::state::{Act, Dialog, State, Theme};
 use crate::page::widgets::context::Link;
 use crate::page::widgets::icons::{self, Icon, icon};
@@ -13,20 +14,30 @@ use crate::page::widgets::on_click;
 pub use crate::page::compat::{BarProps, bar};
 
 const PLACES: Text = Text::new("Places", "主导航");
+const THEME_AUTO: Text = Text::new("Same as system", "跟随系统");
+const THEME_LIGHT: Text = Text::new("Light", "浅色");
+const THEME_DARK: Text = Text::new("Dark", "深色");
+const THEME: Text = Text::new("Colours", "配色");
+const TAGLINE: Text = Text::new(
+    "Real payment protocols. You decide what goes wrong.",
+    "真实的支付协议，运行在模拟的网络上。哪里出错，由你决定。",
+);
+const TOOLS: Text = Text::new("Tools", "工具");
+const HELP_AND_KEYS: Text = Text::new("Help and keys", "帮助与快捷键");
 
 /// Draws the bar. In a narrow window, the style sheet writes each button's `data-word` below its icon.
 pub(crate) fn header(state: &State, act: &Callback<Act>) -> Html {
-    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let lang = state.lang;
     let theme = match state.theme {
-        Theme::Auto => ui.theme_auto,
-        Theme::Light => ui.theme_light,
-        Theme::Dark => ui.theme_dark,
+        Theme::Auto => THEME_AUTO.say(lang),
+        Theme::Light => THEME_LIGHT.say(lang),
+        Theme::Dark => THEME_DARK.say(lang),
     };
-    let theme = format!("{}: {theme}", ui.theme);
+    let theme = format!("{}: {theme}", THEME.say(lang));
     let other = Lang::ALL.into_iter().find(|other| *other != lang).unwrap_or_default();
     html! {
         <header class="bar">
-            <div class="brand" title={ui.lead}>
+            <div class="brand" title={TAGLINE.say(lang)}>
                 <svg viewBox="0 0 24 24" aria-hidden="true" focusable="false">
                     <path d="M2 7h9l-3 5 6 0M22 17h-9l3-5-6 0" />
                 </svg>
@@ -39,19 +50,19 @@ pub(crate) fn header(state: &State, act: &Callback<Act>) -> Html {
                     </Link>
                 }
             </nav>
-            <nav class="tools" aria-label={ui.tools}>
-                <button type="button" class="quiet" title={ui.share} aria-label={ui.share} data-word={ui.share} aria-haspopup="dialog"
+            <nav class="tools" aria-label={TOOLS.say(lang)}>
+                <button type="button" class="quiet" title={SHARE.say(lang)} aria-label={SHARE.say(lang)} data-word={SHARE.say(lang)} aria-haspopup="dialog"
                     disabled={!state.has_run_to_share()} onclick={on_click(act, Act::Dialog(Some(Dialog::Share)))}>
-                    { icon(Icon::Share) }<span class="word">{ ui.share }</span>
+                    { icon(Icon::Share) }<span class="word">{ SHARE.say(lang) }</span>
                 </button>
                 <button type="button" class="quiet lang" lang={other.tag()} title={other.endonym()} onclick={on_click(act, Act::Lang(other))}>
                     <span class="long">{ other.endonym() }</span>
                     <span class="short" aria-hidden="true">{ other.sign() }</span>
                 </button>
-                <button type="button" class="quiet" data-word={ui.theme} title={theme.clone()} aria-label={theme} onclick={on_click(act, Act::NextTheme)}>
+                <button type="button" class="quiet" data-word={THEME.say(lang)} title={theme.clone()} aria-label={theme} onclick={on_click(act, Act::NextTheme)}>
                     { icon(Icon::Theme) }
                 </button>
-                <button type="button" class="quiet" aria-label={ui.help} title={ui.help} data-word={HELP.say(lang)} aria-haspopup="dialog"
+                <button type="button" class="quiet" aria-label={HELP_AND_KEYS.say(lang)} title={HELP_AND_KEYS.say(lang)} data-word={HELP.say(lang)} aria-haspopup="dialog"
                     onclick={on_click(act, Act::Dialog(Some(Dialog::Keys)))}>
                     { icon(Icon::Help) }
                 </button>

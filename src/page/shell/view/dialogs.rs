@@ -1,15 +1,16 @@
 //! The dialogs.
 
-use faultline_engine::words::{self, Lang, Text, Ui};
+use faultline_engine::words::terms::{GLOSSARY_TITLE, NOT_MODELLED};
+use faultline_engine::words::{self, Lang, Text};
 use yew::prelude::*;
 
 use super::help::{GlossaryList, HELP, help};
-use super::share::SharePanel;
+use super::share::{SHARE, SharePanel};
 use crate::page::places::code::run_lesson::view::MakeLesson;
 use crate::page::places::playground::rush;
 use crate::page::places::teach::view::agenda::{GO_TO, course_choice, slide_list};
 use crate::page::places::teach::view::class::{self, Invitation};
-use crate::page::player::settings::form::settings;
+use crate::page::player::settings::form::{SETTINGS, settings};
 use crate::page::player::view::board::BoardProps;
 use crate::page::questions::comparison::ShareComparison;
 use crate::page::questions::weak_spots::view::ShareMap;
@@ -30,31 +31,31 @@ pub(crate) fn open_dialog(state: &State, act: &Callback<Act>) -> Html {
 #[inline(never)]
 fn modal(state: &State, dialog: Dialog, act: &Callback<Act>) -> Html {
     let lang = state.lang;
-    let (ui, facts) =
-        (Ui::of(lang), BoardProps { run: state.run().clone(), lang, act: act.clone() });
+    let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
     let (title, content) = match dialog {
         Dialog::Keys => (HELP.say(lang), help(&facts)),
-        Dialog::Limits => (ui.limits, limits(lang)),
-        Dialog::Glossary => (ui.glossary, html! { <GlossaryList {lang} /> }),
+        Dialog::Limits => (NOT_MODELLED.say(lang), limits(lang)),
+        Dialog::Glossary => (GLOSSARY_TITLE.say(lang), html! { <GlossaryList {lang} /> }),
         Dialog::Share if let Some(shown) = state.rush_shown() => {
-            (ui.share, rush::view::share(shown, lang))
+            (SHARE.say(lang), rush::view::share(shown, lang))
         }
         Dialog::Share if let Some(shown) = state.weak_spots.shown.clone() => {
-            (ui.share, html! { <ShareMap {shown} /> })
+            (SHARE.say(lang), html! { <ShareMap {shown} /> })
         }
-        Dialog::Share if let Some(comparison) = state.comparison.clone() => {
-            (ui.share, html! { <ShareComparison {comparison} title={state.title_of_run()} /> })
-        }
+        Dialog::Share if let Some(comparison) = state.comparison.clone() => (
+            SHARE.say(lang),
+            html! { <ShareComparison {comparison} title={state.title_of_run()} /> },
+        ),
         Dialog::Share => {
             let of_why = state.why.clone().map(|why| html! { <ShareWhy {why} /> });
             let of_run = state.asked_why().is_none().then(|| html! { <SharePanel ..facts /> });
-            (ui.share, html! { <>{ make_lesson(state) }{ of_why }{ of_run }</> })
+            (SHARE.say(lang), html! { <>{ make_lesson(state) }{ of_why }{ of_run }</> })
         }
         Dialog::Class => (
             class::TITLE.say(lang),
             html! { <>{ course_choice(state) }<Invitation class={state.class.clone().unwrap_or_default()} /></> },
         ),
-        Dialog::Settings => (ui.settings, settings(&facts, &state.sliders.all)),
+        Dialog::Settings => (SETTINGS.say(lang), settings(&facts, &state.sliders.all)),
         Dialog::Lessons if state.shows_slides() => (GO_TO.say(lang), slide_list(state)),
         // These variants open a `Place` instead of a dialog.
         Dialog::Lessons | Dialog::Script | Dialog::Program | Dialog::Sql => return Html::default(),

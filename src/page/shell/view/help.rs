@@ -1,8 +1,8 @@
 //! Help: a picture of the page's loop, the legend, the glossary, the manual and the keys.
 
-use faultline_engine::words::diagram::diagram;
 use faultline_engine::words::stage::LEGEND;
-use faultline_engine::words::{Lang, Text, Ui, terms};
+use faultline_engine::words::terms::{GLOSSARY_TITLE, NOT_MODELLED};
+use faultline_engine::words::{Lang, Text, terms};
 use faultline_kernel::sorted;
 use faultline_protocols::glossary::Term;
 use web_sys::HtmlInputElement;
@@ -26,6 +26,50 @@ const NO_MANUAL: Text = Text::new(
     "This copy of the page has no manual. Its files are in the folder docs/ of Faultline’s source; begin with README.md.",
     "这份页面没有附带手册。手册的文件在 Faultline 源码的 docs/ 目录里，请从 README.zh.md 读起。",
 );
+const TIMELINE_LEGEND: Text = Text::new(
+    "Time runs to the right. A lane is a node, an arrow a message, and a number a key moment. Solid block: a fault. Dashed line: an expiry. Dashed bar: not settled yet. Red: wrong. ×3: a repeat. Grey column: folded steps. Press an arrow or a lane to go there and interfere.",
+    "时间从左向右。每行是一个节点，箭头是消息，数字是关键时刻。实心色块：故障。竖虚线：过期。虚线框：尚未确定。红色：出错。×3：重复。灰色竖条：折叠的步骤。点击箭头或节点所在的行，即可跳到该处并注入故障。",
+);
+const KEYS: Text = Text::new("Keys", "快捷键");
+
+/// The keyboard shortcuts, each with its description.
+const SHORTCUTS: [(&str, Text); 17] = [
+    ("← →", Text::new("one step back, one step", "后退一步，前进一步")),
+    ("Space", Text::new("play, stop", "播放，停止")),
+    ("Home End", Text::new("to the start, to the end", "到开头，到结尾")),
+    (", .", Text::new("previous, next event of the selected node", "所选节点的上一、下一事件")),
+    (
+        "p n  PageUp PageDown",
+        Text::new(
+            "previous, next part of the lesson; in the Playground, key moment",
+            "课程的上一节、下一节；在演练场里是上一个、下一个关键时刻",
+        ),
+    ),
+    ("+ − 0", Text::new("zoom the timeline in, out, to fit", "时间线：放大、缩小、全程")),
+    ("[ ]", Text::new("pan the timeline left, right", "时间线：左移、右移")),
+    ("1–9", Text::new("choose that answer to a question", "选择问题的第几个答案")),
+    (
+        "f",
+        Text::new(
+            "presenter mode, on and off; there the arrows turn the slides, and g lists them",
+            "演示模式：开、关；演示时用方向键翻页，按 g 跳转",
+        ),
+    ),
+    (
+        "v",
+        Text::new(
+            "the same, with the notes for the speaker in a window of their own",
+            "同上，并在另一个窗口显示讲师备注",
+        ),
+    ),
+    ("h", Text::new("count the hands of a class at a question", "提问时统计全班举手人数")),
+    ("w", Text::new("ask why it went wrong", "查看出问题的原因")),
+    ("s", Text::new("the script of this run", "此运行的脚本")),
+    ("t", Text::new("change colours", "切换配色")),
+    ("l", Text::new("change language", "切换语言")),
+    ("?", Text::new("this help", "本列表")),
+    ("Esc", Text::new("close what is open", "关闭弹出的内容")),
+];
 
 /// The steps of the loop, each with its name and what to do.
 const STEPS: [[Text; 2]; 3] = [
@@ -44,7 +88,7 @@ const STEPS: [[Text; 2]; 3] = [
 ];
 
 pub(super) fn help(BoardProps { run, lang, act }: &BoardProps) -> Html {
-    let (lang, ui) = (*lang, Ui::of(*lang));
+    let lang = *lang;
     html! {
         <div class="help">
             <ol class="help-loop">
@@ -54,18 +98,18 @@ pub(super) fn help(BoardProps { run, lang, act }: &BoardProps) -> Html {
             </ol>
             <h3>{ READING.say(lang) }</h3>
             <p class="gloss">{ LEGEND.say(lang) }</p>
-            <p class="gloss">{ diagram(lang).legend }{ " " }{ run.look().setup().entry.arena.bars.say(lang) }</p>
-            <h3>{ ui.glossary }</h3>
+            <p class="gloss">{ TIMELINE_LEGEND.say(lang) }{ " " }{ run.look().setup().entry.arena.bars.say(lang) }</p>
+            <h3>{ GLOSSARY_TITLE.say(lang) }</h3>
             <GlossaryList {lang} />
             <h3>{ MANUAL.say(lang) }</h3>
             { manual(lang) }
-            <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Limits)))}>{ ui.limits }</button>
-            <h3>{ ui.keys }</h3>
+            <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Limits)))}>{ NOT_MODELLED.say(lang) }</button>
+            <h3>{ KEYS.say(lang) }</h3>
             <dl class="keys">
-                for (keys, what) in ui.key_list.iter() {
+                for (keys, what) in SHORTCUTS {
                     <div>
                         <dt>{ for keys.split_whitespace().map(|key| html! { <kbd>{ key }</kbd> }) }</dt>
-                        <dd>{ *what }</dd>
+                        <dd>{ what.say(lang) }</dd>
                     </div>
                 }
             </dl>
@@ -132,7 +176,7 @@ pub(super) fn GlossaryList(&GlossaryListProps { lang }: &GlossaryListProps) -> H
         <div class="glossary">
             <input type="search" aria-label={FILTER.say(lang)} placeholder={FILTER.say(lang)} autocomplete="off" {oninput} />
             <p class="gloss" role="status">{ listed.is_empty().then(|| NO_TERM.say(lang)) }</p>
-            <div role="group" tabindex="0" aria-label={Ui::of(lang).glossary}>
+            <div role="group" tabindex="0" aria-label={GLOSSARY_TITLE.say(lang)}>
                 <dl class="prose">
                     for term in listed {
                         <div><dt>{ term.name.say(lang) }</dt><dd>{ term.meaning.say(lang) }{ " " }{ term.other_names(lang) }</dd></div>

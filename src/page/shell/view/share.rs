@@ -2,7 +2,7 @@
 
 use faultline_engine::words::report::incident_report;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lab::Shown;
 use faultline_lab::rivals::RunOutcome;
 use faultline_lab::run_text::RunTextAsk;
@@ -20,6 +20,7 @@ use crate::page::player::run::Run;
 use crate::page::player::stage::StageView;
 use crate::page::player::view::board::BoardProps;
 use crate::page::questions::why;
+use crate::page::questions::why::share::COPY_REPORT;
 use crate::page::shell::route::Route;
 use crate::page::shell::scripts;
 use crate::page::widgets::browser;
@@ -39,6 +40,22 @@ pub(crate) const LOCAL: Text = Text::new(
 const OWN: Text = Text::new("For your slides and wiki", "用于你的幻灯片和 wiki");
 const UP_TO_HERE: Text =
     Text::new("Each shows the run up to the current step.", "导出的内容都截至当前这一步。");
+pub(crate) const COPY: Text = Text::new("Copy", "复制");
+pub(super) const SHARE: Text = Text::new("Share", "分享");
+const SHARE_GLOSS: Text = Text::new(
+    "The link contains the whole run, after the # sign. Nothing is sent to a server.",
+    "链接包含整个运行，内容全在 # 之后，不会发送到服务器。",
+);
+const SHARE_FIELD: Text = Text::new("Link to this moment of the run", "指向此刻的链接");
+const LINK_TOO_LONG: Text = Text::new(
+    "The link is too long for an address. Share the script instead.",
+    "链接太长，无法放进网址。请改为分享脚本。",
+);
+const COPIED: Text = Text::new("Copied.", "已复制。");
+const COPY_FAILED: Text = Text::new(
+    "The browser did not let the page copy. The text is selected: press Ctrl+C.",
+    "浏览器不允许自动复制。文本已选中，请按 Ctrl+C。",
+);
 const EXPORTS: [(RunExport, Text); 9] = [
     (RunExport::Film, Text::new("Stage as a film (GIF)", "导出动图 GIF")),
     (RunExport::Stage(Format::Png), Text::new("Stage as PNG", "导出拓扑图 PNG")),
@@ -67,7 +84,7 @@ enum RunExport {
 
 #[component]
 pub fn SharePanel(props: &BoardProps) -> Html {
-    let (ui, lang) = (Ui::of(props.lang), props.lang);
+    let lang = props.lang;
     let made = use_link(&props.run);
     let too_long = made == ShareLink::TooLong;
     let link = match made {
@@ -109,15 +126,15 @@ pub fn SharePanel(props: &BoardProps) -> Html {
     let exports = use_exports(lang, &EXPORTS, &export);
     Shell::of_acts(lang, &props.act).around(html! {
         <div class="share">
-            <p class="gloss">{ ui.share_gloss }</p>
+            <p class="gloss">{ SHARE_GLOSS.say(lang) }</p>
             if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
             if let Some((title, text)) = page.map(|page| (WHOLE, page)).or(part.clone().map(|part| (PART, part))) {
                 <Copied id="lesson-link" title={title.say(lang)} button={fill(COPY_OF.say(lang), &[title.say(lang)])} {text} />
             }
-            <Copied id="share-link" title={if is_own { WHOLE.say(lang) } else { ui.share_field }} button={ui.copy} text={link.clone()} />
-            if too_long { <small class="wrong">{ ui.link_too_long }</small> }
+            <Copied id="share-link" title={if is_own { WHOLE.say(lang) } else { SHARE_FIELD.say(lang) }} button={COPY.say(lang)} text={link.clone()} />
+            if too_long { <small class="wrong">{ LINK_TOO_LONG.say(lang) }</small> }
             { code.clone() }
-            <Copied id="report" title={ui.report} button={ui.report} text={report} is_hidden=true />
+            <Copied id="report" title={COPY_REPORT.say(lang)} button={COPY_REPORT.say(lang)} text={report} is_hidden=true />
             <h3>{ OWN.say(lang) }</h3>
             <p class="gloss">{ UP_TO_HERE.say(lang) }</p>
             { exports }
@@ -127,13 +144,12 @@ pub fn SharePanel(props: &BoardProps) -> Html {
 
 /// Draws the Share dialog of a map, a comparison or an explanation.
 pub(crate) fn picture_sharing(lang: Lang, title: Text, link: &ShareLink, exports: Html) -> Html {
-    let ui = Ui::of(lang);
     let text = if let ShareLink::Made(link) = link { link } else { "" };
     html! {
         <div class="share">
             if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
-            <Copied id="share-link" title={title.say(lang)} button={ui.copy} text={text.to_owned()} />
-            if *link == ShareLink::TooLong { <small class="wrong">{ ui.link_too_long }</small> } else { { qr(lang, text) } }
+            <Copied id="share-link" title={title.say(lang)} button={COPY.say(lang)} text={text.to_owned()} />
+            if *link == ShareLink::TooLong { <small class="wrong">{ LINK_TOO_LONG.say(lang) }</small> } else { { qr(lang, text) } }
             { exports }
         </div>
     }
@@ -231,7 +247,7 @@ pub(crate) struct CopiedProps {
 /// Draws a text with a button that copies it and confirms the copy.
 #[component]
 pub(crate) fn Copied(props: &CopiedProps) -> Html {
-    let ui = Ui::of(use_lang());
+    let lang = use_lang();
     let area = use_node_ref();
     // The number of copy attempts, and whether the last attempt succeeded.
     let tried = use_state(|| (0, true));
@@ -261,9 +277,9 @@ pub(crate) fn Copied(props: &CopiedProps) -> Html {
                 <textarea id={props.id} ref={area} {rows} readonly=true value={props.text.clone()} />
             }
             <button type="button" disabled={props.text.is_empty()} onclick={copy}>
-                { if times > 0 && allowed { ui.copied.into() } else { props.button.clone() } }
+                { if times > 0 && allowed { COPIED.say(lang).into() } else { props.button.clone() } }
             </button>
-            if !allowed { <small class="wrong" role="alert">{ ui.copy_failed }</small> }
+            if !allowed { <small class="wrong" role="alert">{ COPY_FAILED.say(lang) }</small> }
         </div>
     }
 }

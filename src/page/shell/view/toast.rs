@@ -1,18 +1,20 @@
 //! Notices. Errors stay until they are dismissed.
 
 use faultline_engine::PlayError;
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::texts;
 use crate::page::player::say;
+use crate::page::player::say::BEGIN_AGAIN;
 use crate::page::state::notice::Notice;
 use crate::page::state::{Act, PlayAct};
 use crate::page::widgets::icons::{Icon, endless, icon, information};
 use crate::page::widgets::on_click;
 
 pub(crate) const TRY_AGAIN: Text = Text::new("Try again", "重试");
+const DISMISS: Text = Text::new("Dismiss", "知道了");
 
 /// The time after which an informational notice disappears.
 const NEWS_MS: u32 = 6_000;
@@ -40,7 +42,6 @@ fn look(notice: &Notice) -> (&'static str, Html) {
 
 /// Draws the current notice. The container is always in the page, so that screen readers announce new notices.
 pub fn toast(notice: &Option<Notice>, names: &[String], lang: Lang, act: &Callback<Act>) -> Html {
-    let ui = Ui::of(lang);
     html! {
         <div class="toasts" role="status" aria-live="polite">
             if let Some((notice, (class, sign))) = notice.as_ref().map(|notice| (notice, look(notice))) {
@@ -50,11 +51,11 @@ pub fn toast(notice: &Option<Notice>, names: &[String], lang: Lang, act: &Callba
                     if *notice == Notice::NoLessons {
                         <button type="button" onclick={texts::retry(act)}>{ TRY_AGAIN.say(lang) }</button>
                     } else if matches!(notice, Notice::Ended(PlayError::TooLong | PlayError::TooManyMessages)) {
-                        <button type="button" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ ui.challenge_again }</button>
+                        <button type="button" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ BEGIN_AGAIN.say(lang) }</button>
                     } else if matches!(notice, Notice::NoPython | Notice::NoSql) {
                         <button type="button" onclick={|_| drop(gloo::utils::window().location().reload())}>{ TRY_AGAIN.say(lang) }</button>
                     }
-                    <button type="button" class="quiet" aria-label={ui.dismiss} onclick={on_click(act, Act::Notice(None))}>
+                    <button type="button" class="quiet" aria-label={DISMISS.say(lang)} onclick={on_click(act, Act::Notice(None))}>
                         { icon(Icon::Close) }
                     </button>
                 </div>

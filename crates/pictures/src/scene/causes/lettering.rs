@@ -79,16 +79,16 @@ impl Causes<'_> {
         let Some(record) = plan.record(mark.step) else { return Vec::new() };
         let mut texts = mark.texts.clone();
         if let Some(unsent) = record.unsent.first() {
-            let not_sent = fill(NOT_SENT.say(plan.words.lang), &[plan.name(unsent.to)]);
+            let not_sent = fill(NOT_SENT.say(plan.lang), &[plan.name(unsent.to)]);
             let done = record
                 .events
                 .last()
-                .map(|event| format!("{} · {not_sent}", event.label().say(plan.words.lang)));
+                .map(|event| format!("{} · {not_sent}", event.label().say(plan.lang)));
             return done.into_iter().chain([not_sent]).collect();
         }
         let kind = KeyMoment::at(self.run, mark.step).map(|moment| moment.kind);
         if let Some(timer) = &record.fired {
-            let title = plan.words.phrase(&timer.title());
+            let title = plan.phrase(&timer.title());
             let is_time_out = self
                 .explanation
                 .sentences
@@ -120,7 +120,7 @@ impl Causes<'_> {
             {
                 continue;
             }
-            let name = plan.words.phrase(&damage.text);
+            let name = plan.phrase(&damage.text);
             marks.push(Mark {
                 step: self.last,
                 kind: MarkKind::Handled,
@@ -159,7 +159,7 @@ fn is_retry(plan: &Plan<'_>, step: usize) -> bool {
 fn flags(plan: &Plan<'_>) -> Vec<Flag> {
     let (mut flags, mut placer) = (axis::flags(plan, &[]), Placer::default());
     for flag in flags.iter_mut().rev() {
-        let text = plan.words.breach(flag.laws[0]);
+        let text = flag.laws[0].breach.say(plan.lang);
         let w = width(text, Face::Strong) + 12.0;
         let x = (flag.x - w / 2.0).max(plan.left()).min(plan.right() - w);
         let room = Rect { x, y: 3.0, w, h: 19.0 };

@@ -1,7 +1,6 @@
 //! The horizontal axis of the figure: each cause gets the room that its text needs, and long waits show their length.
 
-use faultline_engine::words::Lang;
-use faultline_engine::words::diagram::diagram;
+use faultline_engine::words::{Lang, narrate};
 use faultline_kernel::Span;
 
 use super::Causes;
@@ -48,7 +47,7 @@ impl Causes<'_> {
     pub(super) fn track(&self, length: f64, lang: Lang) -> Track {
         let (mut spans, stations) = (Vec::new(), self.stations());
         for &number in &self.messages {
-            let text = short_phrase(self.run, number).map(|short| diagram(lang).phrase(&short));
+            let text = short_phrase(self.run, number).map(|short| narrate::phrase(lang, &short));
             spans.push((
                 self.ends(number),
                 24.0 + width(&text.unwrap_or_default(), Face::Sans) / 2.0,

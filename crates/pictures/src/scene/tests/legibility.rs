@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
-use faultline_engine::words::diagram::diagram;
 use faultline_kernel::Span;
 use faultline_lessons::LessonState;
 use faultline_tiers::sweep;
 
 use crate::faults::ShownFault;
 use crate::key_moments::KeyKind;
+use crate::scene::bars::{BELIEVES, BELIEVES_SHORT};
 use crate::scene::labels::{Face, Label, Rect, TEXT, width};
 use crate::scene::*;
 
@@ -156,12 +156,12 @@ fn a_wrong_belief_never_reads_like_a_right_one() {
     let lesson = open("whose-lock-did-you-delete", |_| 0);
     for size in SIZES.into_iter().chain([LOW]) {
         for lang in [Lang::En, Lang::Zh] {
-            let (scene, words) = (scene(&lesson, size, lang), diagram(lang));
+            let scene = scene(&lesson, size, lang);
             let wrong = scene.bars.iter().filter(|bar| bar.kind == BarKind::Doubt);
             let labels: Vec<_> = wrong.filter_map(|bar| bar.label.as_ref()).collect();
             assert!(labels.len() >= 2, "{size:?}");
             for Label { text, .. } in labels {
-                assert!(![words.believes, words.believes_short].contains(&text.as_str()));
+                assert!(![BELIEVES.say(lang), BELIEVES_SHORT.say(lang)].contains(&text.as_str()));
             }
         }
     }

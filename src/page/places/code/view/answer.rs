@@ -1,7 +1,7 @@
 //! The side next to the editor: a short guide, and then the laboratory's sheet or the script's run.
 
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use yew::prelude::*;
 
 use crate::page::player::cured_runs::cured_runs;
@@ -14,6 +14,7 @@ use crate::page::questions::lab::sheet_blocks;
 use crate::page::shell::place::Editor;
 use crate::page::shell::route::Route;
 use crate::page::state::{Act, State};
+use crate::page::widgets::busy::ONE_MOMENT;
 use crate::page::widgets::context::{Link, use_act};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::on_click;
@@ -93,7 +94,7 @@ pub(super) fn with_code(text: &str) -> Html {
 
 fn sheet(state: &State, act: &Callback<Act>) -> Html {
     let (lab, lang) = (&state.lab, state.lang);
-    let title = lab.sheet().map_or(Ui::of(lang).lab_waits, |sheet| &sheet.title);
+    let title = lab.sheet().map_or(ONE_MOMENT.say(lang), |sheet| &sheet.title);
     html! {
         <div class="lab" aria-busy={lab.sheet().is_none().to_string()}>
             <link rel="stylesheet" href="static/lab.css" />

@@ -1,7 +1,7 @@
 //! The frame that the three editors share: tabs, examples, the text with its mistakes, and two buttons.
 
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_protocols::settings::Setting;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
@@ -18,6 +18,7 @@ use crate::page::places::code::examples::examples;
 use crate::page::places::code::texts::SpareText;
 use crate::page::places::code::{CodeMessage, Opened, own};
 use crate::page::places::learn::fix::FixMessage;
+use crate::page::player::say::line_and_column;
 use crate::page::player::untested::{self, Untested};
 use crate::page::shell::place::{Editor, Place};
 use crate::page::shell::route::Route;
@@ -300,7 +301,7 @@ fn notes(
 
 fn mistake(editor: Editor, lang: Lang, trouble: &Trouble, area: &NodeRef) -> Html {
     let place = match editor {
-        Editor::Script => (Ui::of(lang).line_column)(trouble.line, trouble.column),
+        Editor::Script => line_and_column(lang, trouble.line, trouble.column),
         Editor::Sql | Editor::Python => own::in_line(lang, trouble.line),
     };
     remark(Icon::Bad, (trouble.line, place), &trouble.what, area)

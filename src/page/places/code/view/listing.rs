@@ -2,8 +2,9 @@
 
 use faultline_engine::judge::cannot_tell;
 use faultline_engine::own_code::program::gap;
+use faultline_engine::words::Text;
+use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Text, Ui};
 use faultline_lab::Command;
 use faultline_protocols::ledger::Law;
 use yew::prelude::*;
@@ -49,7 +50,7 @@ pub(crate) fn program_story(state: &State, act: &Callback<Act>) -> Html {
             { crumb(state) }
             { task(state, "") }
             <div class="buttons-row">
-                <button type="button" class="primary" onclick={on_click(act, ask(Command::BreakAny))}>{ Ui::of(lang).find_break }</button>
+                <button type="button" class="primary" onclick={on_click(act, ask(Command::BreakAny))}>{ FIND_BREAK.say(lang) }</button>
                 <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Program)))}>{ EDIT.say(lang) }</button>
                 { to_settings(lang, act) }
             </div>

@@ -1,8 +1,12 @@
 //! The words in which the three editors differ.
 
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::explore::FIND_BREAK;
+use faultline_engine::words::{Lang, Text};
 
+use crate::page::player::inspect;
 use crate::page::shell::place::Editor;
+
+const SCRIPT_RUN: Text = Text::new("Run this script", "运行此脚本");
 
 pub(super) struct EditorTexts {
     pub(super) tab: Text,
@@ -28,8 +32,8 @@ impl Editor {
     pub(super) fn main_button(self, lang: Lang) -> &'static str {
         match self {
             Editor::Sql => Text::new("Try every order", "尝试所有执行顺序").say(lang),
-            Editor::Python => Ui::of(lang).find_break,
-            Editor::Script => Ui::of(lang).script_run,
+            Editor::Python => FIND_BREAK.say(lang),
+            Editor::Script => SCRIPT_RUN.say(lang),
         }
     }
 }
@@ -89,7 +93,7 @@ static PYTHON: EditorTexts = EditorTexts {
 };
 
 static SCRIPT: EditorTexts = EditorTexts {
-    tab: Text::new("Script", "脚本"),
+    tab: inspect::SCRIPT,
     label: Text::new("Your script", "你的脚本"),
     other_button: Text::new("Keep under Teach", "保存到“教学”"),
     title: Text::new("Write a run as a script", "用脚本写一次运行"),

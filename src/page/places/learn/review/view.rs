@@ -1,7 +1,7 @@
 //! A review's story: its three steps, the task, and the answer to the learner's latest try.
 
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text, Ui, fix as words};
+use faultline_engine::words::{Lang, Text, fix as words};
 use faultline_lessons::break_it::BreakIt;
 use faultline_lessons::listings::MarkAnswer;
 use faultline_lessons::{FIX_IT, LessonState, Review, ReviewTask};
@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::ReviewMessage;
 use crate::page::places::learn::fix;
+use crate::page::places::learn::view::lesson::NEXT;
 use crate::page::shell::route::Route;
 use crate::page::state::State;
 use crate::page::state::message::Message;
@@ -74,7 +75,7 @@ fn is_unsolved(lesson_state: &LessonState) -> bool {
 
 /// Names the button that leads on: Next, or Skip while a review's task is open.
 pub(crate) fn next_label(lang: Lang, lesson_state: &LessonState) -> &'static str {
-    if is_unsolved(lesson_state) { SKIP.say(lang) } else { Ui::of(lang).next }
+    if is_unsolved(lesson_state) { SKIP.say(lang) } else { NEXT.say(lang) }
 }
 
 /// Draws a review's open task. The task takes the focus, so that an extra Enter does not skip it.

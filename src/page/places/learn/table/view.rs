@@ -1,6 +1,6 @@
 //! A table's page: the back link, the title, the worker's sheet, and links to what comes next.
 
-use faultline_engine::words::{Text, Ui};
+use faultline_engine::words::Text;
 use faultline_lab::sheet::Block;
 use faultline_lessons::chapters::{CHAPTERS, Chapter};
 use yew::prelude::*;
@@ -8,11 +8,13 @@ use yew::prelude::*;
 use super::grid::{ProtocolGrid, legend};
 use super::{DESIGNS, Table, TableMessage, TableSubject};
 use crate::page::places::learn::view::progress;
+use crate::page::questions::comparison::COMPARE_ALL;
 use crate::page::questions::sheet::SheetBlock;
 use crate::page::shell::place::Place;
 use crate::page::shell::route::Route;
 use crate::page::state::State;
 use crate::page::state::message::Message;
+use crate::page::widgets::busy::ONE_MOMENT;
 use crate::page::widgets::context::Link;
 use crate::page::widgets::crumb::ALL_PROTOCOLS;
 
@@ -40,7 +42,7 @@ pub(crate) fn screen(state: &State, table: &Table) -> Html {
         <div class="map designs" aria-busy={(!table.is_done).to_string()}>
             <div class="table-links">{ links }</div>
             <h2>{ table.subject.title().say(lang) }</h2>
-            if table.sheet.blocks.is_empty() { <p>{ Ui::of(lang).lab_waits }</p> }
+            if table.sheet.blocks.is_empty() { <p>{ ONE_MOMENT.say(lang) }</p> }
             { for table.sheet.blocks.iter().map(block) }
             { onward }
         </div>
@@ -52,7 +54,7 @@ fn links_of_designs(state: &State, chapter: &Chapter) -> Html {
         <>
             <p class="crumb"><Link to={Route::Home(Place::Learn)}>{ chapter.title.say(state.lang) }</Link></p>
             for arena in chapter.arenas {
-                <Link to={Route::Protocols(arena)}>{ Ui::of(state.lang).every_protocol }</Link>
+                <Link to={Route::Protocols(arena)}>{ COMPARE_ALL.say(state.lang) }</Link>
             }
         </>
     }

@@ -1,14 +1,20 @@
 //! The banner above the diagram, with a challenge's goal and the user's progress.
 
-use faultline_engine::words::{Text, Ui};
+use faultline_engine::words::explore::FIND_BREAK;
+use faultline_engine::words::text::fill;
+use faultline_engine::words::why::WHY;
+use faultline_engine::words::{Lang, Text};
 use faultline_lab::Command;
 use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use crate::page::player::challenge::broken_at_the_end;
+use crate::page::player::say::BEGIN_AGAIN;
+use crate::page::player::settings::form::SETTINGS;
 use crate::page::player::view::laws::ask;
 use crate::page::state::{Act, Dialog, LabAct, State};
 use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::modal::CLOSE;
 use crate::page::widgets::on_click;
 
 const CURE: Text = Text::new(
@@ -23,27 +29,48 @@ const CURED: Text = Text::new(
     "Solved: under these faults, every law holds. Does it hold under others?",
     "已解决：在这些故障下，所有不变量都成立。换成别的故障呢？",
 );
+const GOAL: Text = Text::new(
+    "You are the network. Your goal: {}, with as few faults as possible.",
+    "你就是网络。目标：{}，故障越少越好。",
+);
+const WON_OVER_PAR: Text = Text::new(
+    "Won with {}. Step back and try again: {} will do.",
+    "用 {}成功。后退再试：{} 个就够。",
+);
+const WON_AT_PAR: Text =
+    Text::new("Won with {}: nobody can do it with fewer.", "用 {}成功：不可能更少。");
+const WON: Text = Text::new("Won: {}, with {}.", "成功：{}，用了 {}。");
+const FAULTS_USED: Text = Text::new("Faults:", "故障数：");
+const PAR: Text = Text::new("possible with:", "最少需要：");
+pub(super) const CHALLENGE: Text = Text::new("Challenge", "挑战");
+pub(super) const TAKE_CHALLENGE: Text =
+    Text::new("You are the network: take the challenge", "由你扮演网络：接受挑战");
 
 pub fn challenge(state: &State, act: &Callback<Act>) -> Html {
-    let ui = Ui::of(state.lang);
+    let lang = state.lang;
     let Some(taken) = state.challenge_shown() else { return cure(state, act) };
     let standing = taken.standing();
     let won = standing.won.is_some();
     let breach = taken.law.breach.say(state.lang);
+    let faults =
+        Text::new(if standing.faults == 1 { "{} fault" } else { "{} faults" }, "{} 个故障");
+    let used = fill(faults.say(lang), &[standing.faults.to_string()]);
     let said = match (won, taken.par) {
-        (false, _) => (ui.challenge_goal)(breach),
-        (true, Some(par)) if standing.faults > par => (ui.challenge_won_over)(standing.faults, par),
-        (true, Some(_)) => (ui.challenge_won_par)(standing.faults),
-        (true, None) => (ui.challenge_won)(breach, standing.faults),
+        (false, _) => fill(GOAL.say(lang), &[breach]),
+        (true, Some(par)) if standing.faults > par => {
+            fill(WON_OVER_PAR.say(lang), &[used, par.to_string()])
+        }
+        (true, Some(_)) => fill(WON_AT_PAR.say(lang), &[used]),
+        (true, None) => fill(WON.say(lang), &[breach, &used]),
     };
     let par = taken.par.map_or_else(|| "…".to_owned(), |par| par.to_string());
-    let more = format!("{} {} · {} {par}", ui.faults_used, standing.faults, ui.par);
+    let more = format!("{} {} · {} {par}", FAULTS_USED.say(lang), standing.faults, PAR.say(lang));
     let why = Act::Lab(LabAct::Ask(Command::Why(taken.law.name.into()), None));
-    let buttons = won.then_some((ui.why, why)).into_iter().chain([
-        (ui.challenge_again, Act::Challenge(Some(taken.lesson))),
-        (ui.close, Act::Challenge(None)),
+    let buttons = won.then_some((WHY.say(lang), why)).into_iter().chain([
+        (BEGIN_AGAIN.say(lang), Act::Challenge(Some(taken.lesson))),
+        (CLOSE.say(lang), Act::Challenge(None)),
     ]);
-    banner(ui, won, &said, &more, buttons, act)
+    banner(lang, won, &said, &more, buttons, act)
 }
 
 /// Draws the banner for a run that the user has to cure.
@@ -51,7 +78,7 @@ fn cure(state: &State, act: &Callback<Act>) -> Html {
     if state.run().script_to_cure().is_none() {
         return Html::default();
     }
-    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let lang = state.lang;
     let broken = broken_at_the_end(state.run());
     let is_cured = broken.as_ref().is_some_and(Vec::is_empty)
         && !state.run().untested(lang).iter().any(|fault| fault.is_final);
@@ -59,8 +86,8 @@ fn cure(state: &State, act: &Callback<Act>) -> Html {
     let runs_program = state.run().look().setup().entry.knobs.language() == Some(Language::Python);
     let asks = if runs_program { MEND } else { CURE };
     let said = if is_cured { CURED } else { asks };
-    let search = (ui.find_break, ask(Command::BreakAny));
-    let settings = (ui.settings, Act::Dialog(Some(Dialog::Settings)));
+    let search = (FIND_BREAK.say(lang), ask(Command::BreakAny));
+    let settings = (SETTINGS.say(lang), Act::Dialog(Some(Dialog::Settings)));
     let buttons = if runs_program {
         Vec::new()
     } else if is_cured {
@@ -68,11 +95,11 @@ fn cure(state: &State, act: &Callback<Act>) -> Html {
     } else {
         vec![settings]
     };
-    banner(ui, is_cured, said.say(lang), "", buttons.into_iter(), act)
+    banner(lang, is_cured, said.say(lang), "", buttons.into_iter(), act)
 }
 
 fn banner(
-    ui: &Ui,
+    lang: Lang,
     won: bool,
     said: &str,
     more: &str,
@@ -80,7 +107,7 @@ fn banner(
     act: &Callback<Act>,
 ) -> Html {
     html! {
-        <section class={classes!("challenge", won.then_some("won"))} aria-label={ui.challenge}>
+        <section class={classes!("challenge", won.then_some("won"))} aria-label={CHALLENGE.say(lang)}>
             <p role="status">{ icon(if won { Icon::Good } else { Icon::Open }) }<b>{ said.to_owned() }</b></p>
             if !more.is_empty() { <p>{ more.to_owned() }</p> }
             <div class="buttons-row">

@@ -1,12 +1,13 @@
 //! A lesson's last screen: the results before and after the cure, and the ways to continue.
 
 use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Text, Ui, rush};
+use faultline_engine::words::{Lang, Text, rush};
 use faultline_lessons::{LessonState, Outcome};
 use faultline_pictures::stage::CloseUp;
 use faultline_protocols::Arena;
 use yew::prelude::*;
 
+use super::challenge::CHALLENGE;
 use super::cover::drawing;
 use super::lesson::{BREAK_IT, challenge, is_last, on_press};
 use crate::page::places::learn::LearnMessage;
@@ -29,6 +30,7 @@ const DIFFERENT_RUNS: Text = Text::new("The cure, in a different run", "修复�
 const BOTH: Text = Text::new("Both timelines", "对比时间线");
 const SOURCES: Text = Text::new("Sources", "参考资料");
 const MESSAGES: Text = Text::new("messages", "消息");
+const CURE_ON_SAME_FAULTS: Text = Text::new("The cure, on the same faults", "修复后，同样的故障");
 
 /// Draws how the lesson's runs end. With `is_calm`, the result replaces the stage and has close-ups
 /// of the first two runs.
@@ -85,7 +87,7 @@ pub(crate) fn comparison(
     omissions: &[Option<String>],
 ) -> Html {
     let title = if omissions.iter().all(Option::is_none) {
-        Ui::of(lang).cure
+        CURE_ON_SAME_FAULTS.say(lang)
     } else {
         DIFFERENT_RUNS.say(lang)
     };
@@ -160,7 +162,7 @@ fn ClosingChallenge(ClosingChallengeProps { text }: &ClosingChallengeProps) -> H
     let (lang, send) = (use_lang(), use_send());
     let onclick = send.reform(|_| Message::Learn(LearnMessage::TakeClosing));
     html! {
-        <button type="button" class="closing" {onclick}>{ icon(Icon::Bolt) }<span>{ labelled(lang, Ui::of(lang).challenge, text) }</span></button>
+        <button type="button" class="closing" {onclick}>{ icon(Icon::Bolt) }<span>{ labelled(lang, CHALLENGE.say(lang), text) }</span></button>
     }
 }
 

@@ -1,8 +1,9 @@
 //! The finder: a field, symptoms to press, and what they find.
 
 use faultline_engine::catalog::{self, Entry, Name};
+use faultline_engine::words::terms::GLOSSARY_TITLE;
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use faultline_lessons::chapters;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -48,6 +49,7 @@ const WEAK: Text = Text::new(
 );
 const FURTHER: Text = Text::new("{} more, less close", "还有 {} 项，相关性较低");
 const COMMA: Text = Text::new(", ", "、");
+const LESSONS: Text = Text::new("Lessons", "课程");
 
 /// The number of lessons that are listed before a fold.
 const MOST_LESSONS: usize = 8;
@@ -133,7 +135,7 @@ fn reason(lang: Lang, found: &LessonMatch) -> String {
 
 /// Returns the number of results, a name that may have been meant, and the lists.
 fn results(state: &State, query: &str) -> (usize, Option<&'static str>, Html) {
-    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let lang = state.lang;
     let (found, ranking) = find_with_reasons(query, lang);
     let lesson = |found: &LessonMatch| {
         let more = chapters::position(found.lesson.id).map(|chapters::Position { chapter, .. }| {
@@ -199,12 +201,12 @@ fn results(state: &State, query: &str) -> (usize, Option<&'static str>, Html) {
             <div class="map-found-first">
                 { group(NEAREST.say(lang), known, Html::default()) }
                 { group(PATHS.say(lang), paths, Html::default()) }
-                { group(ui.lessons, lessons, more) }
+                { group(LESSONS.say(lang), lessons, more) }
             </div>
             <div>
                 { group(PROTOCOLS.say(lang), protocols, Html::default()) }
                 { group(repair::TITLE.say(lang), levels, Html::default()) }
-                { group(ui.glossary, terms, Html::default()) }
+                { group(GLOSSARY_TITLE.say(lang), terms, Html::default()) }
             </div>
         </div>
     };

@@ -1,10 +1,11 @@
 //! A lesson's screen: its heading, its words, and the buttons that lead on.
 
-use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::{Lesson, LessonState};
 use yew::prelude::*;
 
+use super::challenge::TAKE_CHALLENGE;
 use super::ending::ways_on;
 use super::words::{only_asks, open_task, words};
 use crate::page::places::learn::film::{FILMS, Film};
@@ -24,7 +25,7 @@ use crate::page::widgets::on_click;
 pub use crate::page::compat::{LessonProps, lesson_panel};
 
 pub(super) const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
-const NEXT: Text = Text::new("Next lesson", "下一课");
+const NEXT_LESSON: Text = Text::new("Next lesson", "下一课");
 const RESULTS: Text = Text::new("Your results", "查看成绩");
 const TASK: Text = Text::new("Your task", "任务");
 const BEGIN: Text = Text::new("Take me through it", "一步步看");
@@ -32,6 +33,10 @@ const FOR_ME: Text = Text::new("Show me", "替我操作");
 const ABOUT: Text = Text::new("How it works", "工作原理");
 const SKIP: Text = Text::new("Skip", "跳过");
 const SCENARIO: Text = Text::new("Scenario", "场景");
+const PART_OF: Text = Text::new("{} of {}", "第 {} / {} 节");
+pub(crate) const NEXT: Text = Text::new("Next", "下一步");
+const HOW: Text = Text::new("How could that happen?", "怎么会这样？");
+pub(crate) const PREVIOUS: Text = Text::new("Previous", "上一步");
 
 /// Draws the title and task of the run's script. Without a task, shows `otherwise` in a collapsed section.
 pub(crate) fn task(state: &State, otherwise: &str) -> Html {
@@ -60,7 +65,7 @@ pub(crate) fn about(state: &State, text: &str) -> Html {
 
 pub(crate) fn lesson(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
     let next = next_lesson(state, lesson_state)
-        .map(|next| labelled(state.lang, NEXT.say(state.lang), next.title(state.lang)));
+        .map(|next| labelled(state.lang, NEXT_LESSON.say(state.lang), next.title(state.lang)));
     let story = match fix_it(state, act) {
         // The key keeps the next screen from inheriting the list's scroll position.
         Some(fixes) => {
@@ -106,7 +111,7 @@ pub(super) fn is_last(state: &State, lesson_state: &LessonState) -> bool {
 /// Returns the label and route of the chapter's table or the course's results, if either follows the last screen.
 fn closing(state: &State, lesson_state: &LessonState) -> Option<(&'static str, Route)> {
     let results = state.results_after_course().map(|route| (RESULTS.say(state.lang), route));
-    let table = state.table_after_review().map(|route| (Ui::of(state.lang).next, route));
+    let table = state.table_after_review().map(|route| (NEXT.say(state.lang), route));
     if is_last(state, lesson_state) { table.or(results) } else { None }
 }
 
@@ -116,12 +121,12 @@ fn next_lesson(state: &State, lesson_state: &LessonState) -> Option<&'static Les
 }
 
 pub(crate) fn buttons(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
-    let (lang, ui, go_on) = (state.lang, Ui::of(state.lang), Act::Lesson { onward: true });
+    let (lang, go_on) = (state.lang, Act::Lesson { onward: true });
     if lesson_state.number() == 0 {
         let is_early = state.film().is_some() && !state.has_film_ended();
         return html! {
             <div class="lesson-nav">
-                <button type="button" class="primary" data-next="" onclick={on_press(act, go_on)}>{ if is_early { BEGIN.say(lang) } else { ui.how } }</button>
+                <button type="button" class="primary" data-next="" onclick={on_press(act, go_on)}>{ if is_early { BEGIN.say(lang) } else { HOW.say(lang) } }</button>
                 <button type="button" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ BREAK_IT.say(lang) }</button>
             </div>
         };
@@ -135,7 +140,7 @@ pub(crate) fn buttons(state: &State, lesson_state: &LessonState, act: &Callback<
         ends && next.is_none() && closing.is_none(),
     ];
     let onward = match (next, closing) {
-        (Some(next), _) => (NEXT.say(lang), Act::OpenLesson(next.id)),
+        (Some(next), _) => (NEXT_LESSON.say(lang), Act::OpenLesson(next.id)),
         (_, Some((label, route))) => (label, Act::Follow(route.to_string())),
         _ if lesson_state.goal().is_some()
             && (lesson_state.goal_record.win.is_none()
@@ -153,7 +158,7 @@ pub(crate) fn buttons(state: &State, lesson_state: &LessonState, act: &Callback<
         _ => (review::next_label(lang, lesson_state), go_on),
     };
     html! {
-        if lesson_state.count() > 1 || !ends || !stops[1] { { navigation(ui, (lesson_state.number(), lesson_state.count()), stops, onward, act) } }
+        if lesson_state.count() > 1 || !ends || !stops[1] { { navigation(lang, (lesson_state.number(), lesson_state.count()), stops, onward, act) } }
     }
 }
 
@@ -181,7 +186,7 @@ fn scenarios(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
 /// Draws Previous, Next, and dots for beat `number` (from 1) of `count`. `begins` disables Previous
 /// at the first beat, and `ends` disables Next at the last.
 pub(crate) fn navigation(
-    ui: &Ui,
+    lang: Lang,
     (number, count): (usize, usize),
     [begins, ends]: [bool; 2],
     (label, onward): (&'static str, Act),
@@ -197,8 +202,8 @@ pub(crate) fn navigation(
     };
     html! {
         <div class="lesson-nav">
-            <button type="button" disabled={begins && number == 1} onclick={on_press(act, Act::Lesson { onward: false })}>{ ui.previous }</button>
-            <span class="dots" role="img" aria-label={(ui.beat)(number, count)}>{ for (1..=count).map(dot) }</span>
+            <button type="button" disabled={begins && number == 1} onclick={on_press(act, Act::Lesson { onward: false })}>{ PREVIOUS.say(lang) }</button>
+            <span class="dots" role="img" aria-label={fill(PART_OF.say(lang), &[number.to_string(), count.to_string()])}>{ for (1..=count).map(dot) }</span>
             <button type="button" class="primary" data-next="" disabled={ends && number == count}
                 onclick={on_press(act, onward)}>{ label }</button>
         </div>
@@ -217,12 +222,11 @@ pub(crate) fn on_press(act: &Callback<Act>, does: Act) -> Callback<MouseEvent> {
 
 /// Draws the button that starts the lesson's challenge, if it has one.
 pub(crate) fn challenge(lang: Lang, lesson: &Lesson, act: &Callback<Act>) -> Html {
-    let ui = Ui::of(lang);
     if lesson.script.task.challenge.is_none() || lesson.is_own() {
         return Html::default();
     }
     html! {
-        <button type="button" class="link" aria-label={labelled(lang, ui.challenge_take, lesson.title(lang))}
-            onclick={on_click(act, Act::Challenge(Some(lesson.id)))}>{ ui.challenge_take }</button>
+        <button type="button" class="link" aria-label={labelled(lang, TAKE_CHALLENGE.say(lang), lesson.title(lang))}
+            onclick={on_click(act, Act::Challenge(Some(lesson.id)))}>{ TAKE_CHALLENGE.say(lang) }</button>
     }
 }

@@ -1,11 +1,12 @@
 //! The lists of the map: a row for each lesson, and folds that remember whether they are open.
 
-use faultline_engine::words::text::labelled;
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
 use faultline_lessons::{Lesson, chapters};
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::challenge::TAKE_CHALLENGE;
 use crate::page::places::learn::LearnMessage;
 use crate::page::state::State;
 use crate::page::state::message::Message;
@@ -16,6 +17,8 @@ const BEGUN: Text = Text::new("Begun", "学到一半");
 const START: Text = Text::new("Start here", "从这里开始");
 const NEXT: Text = Text::new("Up next", "接下来学");
 const OPEN: Text = Text::new("Last opened", "上次打开");
+pub(crate) const MINUTES: Text = Text::new("{} min", "{} 分钟");
+pub(crate) const DONE: Text = Text::new("Done", "已学完");
 
 pub(super) fn rows(state: &State, ids: &[&'static str]) -> Html {
     let lessons = ids.iter().filter_map(|id| faultline_lessons::find(id));
@@ -30,7 +33,7 @@ pub(super) fn subtitle(lesson: &Lesson, lang: Lang) -> &str {
 
 /// Draws a lesson with its tick, its minutes and its challenge, and `more` below it.
 pub(super) fn row(state: &State, lesson: &'static Lesson, more: Html) -> Html {
-    let (lang, ui, id) = (state.lang, Ui::of(state.lang), lesson.id);
+    let (lang, id) = (state.lang, lesson.id);
     let is_next = state.lesson_to_continue().is_some_and(|next| next.id == id);
     let label = match is_next {
         true if state.is_newcomer() => Some(START),
@@ -45,7 +48,7 @@ pub(super) fn row(state: &State, lesson: &'static Lesson, more: Html) -> Html {
                     { subtitle(lesson, lang) }
                     if let Some(label) = label { { " " }<span class="map-tag">{ label.say(lang) }</span> }
                 </small>
-                <span class="map-minutes">{ (ui.minutes)(lesson.minutes()) }</span>
+                <span class="map-minutes">{ fill(MINUTES.say(lang), &[lesson.minutes().to_string()]) }</span>
                 { tick(lang, state.has_done(id), state.learn.stops.within(id).is_some()) }
             </Link>
             if lesson.script.task.challenge.is_some() && !lesson.is_own() { <ChallengeButton {id} title={lesson.title(lang)} /> }
@@ -57,7 +60,7 @@ pub(super) fn row(state: &State, lesson: &'static Lesson, more: Html) -> Html {
 pub(crate) fn tick(lang: Lang, is_done: bool, is_begun: bool) -> Html {
     html! {
         if is_done {
-            <span class="map-tick done" role="img" aria-label={Ui::of(lang).done}>{ icon(Icon::Good) }</span>
+            <span class="map-tick done" role="img" aria-label={DONE.say(lang)}>{ icon(Icon::Good) }</span>
         } else if is_begun {
             <span class="map-tick begun" role="img" aria-label={BEGUN.say(lang)} />
         } else {
@@ -75,7 +78,7 @@ struct ChallengeButtonProps {
 #[component]
 fn ChallengeButton(&ChallengeButtonProps { id, title }: &ChallengeButtonProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
-    let label = Ui::of(lang).challenge_take;
+    let label = TAKE_CHALLENGE.say(lang);
     html! {
         <button type="button" class="map-challenge" title={label} aria-label={labelled(lang, label, title)}
             onclick={send.reform(move |_| Message::TakeChallenge(id))}>{ icon(Icon::Bolt) }</button>

@@ -1,7 +1,7 @@
 //! Continue, the learner's progress, and its file.
 
+use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Text, Ui};
 use faultline_lessons::chapters::{self, CHAPTERS, Chapter, Listed};
 use gloo::events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Reflect, Uint8Array};
@@ -9,7 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, File, HtmlInputElement};
 use yew::prelude::*;
 
-use super::list::subtitle;
+use super::list::{MINUTES, subtitle};
 use crate::page::places::learn::LearnMessage;
 use crate::page::places::learn::progress_file::{self, Added, FileError};
 use crate::page::shell::place::Place;
@@ -53,7 +53,11 @@ pub(crate) fn onward(state: &State) -> Html {
     let detail = match stops.within(lesson.id).and_then(|stop| stop.number()) {
         Some(number) => fill(STOPPED.say(lang), &[number.to_string()]),
         None => {
-            format!("{} · {}", (Ui::of(lang).minutes)(lesson.minutes()), subtitle(lesson, lang))
+            format!(
+                "{} · {}",
+                fill(MINUTES.say(lang), &[lesson.minutes().to_string()]),
+                subtitle(lesson, lang)
+            )
         }
     };
     let verb = if state.is_newcomer() { START } else { CONTINUE };

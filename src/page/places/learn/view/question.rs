@@ -1,7 +1,7 @@
 //! A lesson's question and its result, for one learner or for a class that votes.
 
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use faultline_lessons::{Asked, LessonState, Revealed, Votes};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -23,6 +23,10 @@ const NEW: Text = Text::new(
 const ANSWER: Text = Text::new("The answer:", "正确答案：");
 const WERE_RIGHT: Text =
     Text::new("{} of {} were right. The answer:", "{1} 人中有 {0} 人答对。正确答案：");
+const YOU_SAID: Text = Text::new("You said: {}.", "你的预测：{}。");
+const PREDICT: Text = Text::new("Your prediction", "你来预测");
+const RIGHT_ANSWER: Text = Text::new("Right:", "答对了。");
+const NOT_QUITE: Text = Text::new("Not quite. The answer:", "答错了。应选：");
 
 /// Draws a question. Clicking a choice answers it and plays on. A class sees its votes once voting has closed.
 pub(crate) fn question(
@@ -31,7 +35,7 @@ pub(crate) fn question(
     asked: &Asked,
     act: &Callback<Act>,
 ) -> Html {
-    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let lang = state.lang;
     let (votes, hands) = (lesson_state.votes(), lesson_state.hands(lesson_state.number()));
     let voters = votes.iter().sum();
     let phase = state.phase();
@@ -57,11 +61,11 @@ pub(crate) fn question(
     // extra Enter gives no answer.
     html! {
         <div class="question" key={asked.text.clone()} role="group" aria-labelledby="asked" tabindex="-1" data-next="">
-            <h3>{ ui.predict }</h3>
+            <h3>{ PREDICT.say(lang) }</h3>
             if lesson_state.asks_new_question() { <p class="gloss changed">{ NEW.say(lang) }</p> }
             <p id="asked">{ explained(lesson_state, lang, &asked.text) }</p>
             if !asked.moment.is_empty() { <p class="gloss">{ &asked.moment }</p> }
-            <div class={classes!("choices", (types || is_over).then_some("counted"))} role="group" aria-label={ui.predict}>
+            <div class={classes!("choices", (types || is_over).then_some("counted"))} role="group" aria-label={PREDICT.say(lang)}>
                 { for asked.choices.iter().enumerate().map(choice) }
             </div>
             { terms_of(lesson_state, lang, &labels) }
@@ -110,13 +114,12 @@ pub(crate) fn bar(count: u32, voters: u32) -> Html {
 }
 
 pub(crate) fn revealed(lesson_state: &LessonState, lang: Lang, verdict: &Revealed) -> Html {
-    let ui = Ui::of(lang);
     let Revealed { question, predicted, votes, truth, why } = verdict;
     let is_right = predicted.as_ref().map(|(_, right)| *right);
     let voters: u32 = votes.iter().map(|it| it.count).sum();
     let word = match is_right {
-        Some(true) => ui.right.to_owned(),
-        Some(false) => ui.not_quite.to_owned(),
+        Some(true) => RIGHT_ANSWER.say(lang).to_owned(),
+        Some(false) => NOT_QUITE.say(lang).to_owned(),
         None if voters == 0 => ANSWER.say(lang).to_owned(),
         None => {
             let right: u32 = votes.iter().filter(|it| it.right).map(|it| it.count).sum();
@@ -145,7 +148,7 @@ pub(crate) fn revealed(lesson_state: &LessonState, lang: Lang, verdict: &Reveale
             }
             if voters > 0 { <ul class="votes">{ for votes.iter().map(voted) }</ul> }
             if !why.is_empty() { <p class="why">{ explained(lesson_state, lang, why) }</p> }
-            if let Some((said, false)) = predicted { <p class="said mistaken">{ (ui.you_said)(said) }</p> }
+            if let Some((said, false)) = predicted { <p class="said mistaken">{ fill(YOU_SAID.say(lang), &[said]) }</p> }
         </div>
     }
 }

@@ -1,7 +1,7 @@
 //! "Your turn": the task, the gesture or button that solves it, and the result of any other move.
 
 use faultline_engine::script::TryKind;
-use faultline_engine::words::{Text, Ui, gesture, narrate};
+use faultline_engine::words::{Text, gesture, narrate};
 use faultline_kernel::Span;
 use faultline_lessons::{LeaseSlider, LessonState};
 use web_sys::{Element, HtmlInputElement};
@@ -31,6 +31,11 @@ const SCHEDULING: Text = Text::new("Who runs next? ", "下一条让谁执行？"
 pub(crate) const AGAIN: Text = Text::new("Try again", "再试一次");
 const ONWARD: Text = Text::new("Next shows the lesson’s solution.", "下一步是本课的做法。");
 const PLAY_OUT: Text = Text::new("See what comes of it", "看看后果");
+pub(crate) const TO_LESSON: Text = Text::new("Back to the lesson", "回到课程");
+const LESSON_LEFT: Text = Text::new(
+    "You have left the lesson’s run. It waits here.",
+    "你已离开课程的运行，它会在这里等你。",
+);
 
 pub(super) fn your_turn(
     state: &State,
@@ -191,7 +196,7 @@ pub(super) fn own_try(state: &State, lesson_state: &LessonState, act: &Callback<
 /// Draws a button that returns to the lesson's step. After a fault that no task asked for, first
 /// describes the fault's effect.
 pub(super) fn aside(state: &State, lesson_state: &LessonState, act: &Callback<Act>) -> Html {
-    let (lang, ui, run) = (state.lang, Ui::of(state.lang), lesson_state.timeline());
+    let (lang, run) = (state.lang, lesson_state.timeline());
     let has_left = !lesson_state.is_on_its_way();
     let story = (has_left && !state.playing).then(|| lesson_state.story_of_change(lang)).flatten();
     let goes_on = has_left && !state.playing && story.is_none();
@@ -200,10 +205,10 @@ pub(super) fn aside(state: &State, lesson_state: &LessonState, act: &Callback<Ac
             if let Some(story) = story {
                 <p class="own-story" role="status">{ coloured(run.world(), &story) }</p>
             } else if has_left {
-                <p>{ ui.lesson_left }</p>
+                <p>{ LESSON_LEFT.say(lang) }</p>
             }
             if goes_on { <button type="button" onclick={on_click(act, Act::ToEnd)}>{ PLAY_OUT.say(lang) }</button> }
-            <button type="button" onclick={on_click(act, Act::LessonHere)}>{ ui.lesson_again }</button>
+            <button type="button" onclick={on_click(act, Act::LessonHere)}>{ TO_LESSON.say(lang) }</button>
         </div>
     }
 }

@@ -3,7 +3,7 @@
 use faultline_engine::catalog::{self, Entry, Setup};
 use faultline_engine::words::narrate::{self, protocol_title};
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use faultline_lessons::chapters::{CHAPTERS, Chapter};
 use web_sys::Element;
 use yew::prelude::*;
@@ -15,6 +15,7 @@ use crate::page::places::learn::view::map::chapter_jumps;
 use crate::page::places::playground::choice::{Choice, guarantee, protocols_in};
 use crate::page::places::playground::draft::view::{FIRST_DRAFT, progress_badge};
 use crate::page::player::run::Run;
+use crate::page::questions::comparison::COMPARE_ALL;
 use crate::page::shell::place::Place;
 use crate::page::shell::route::Route;
 use crate::page::state::message::Message;
@@ -119,7 +120,7 @@ fn protocols(state: &State, chapter: &Chapter, shown: &[&'static Entry]) -> Html
             <header>
                 <h3><span>{ chapter.number() }</span>{ chapter.title.say(lang) }</h3>
                 for arena in chapter.arenas {
-                    <Link to={Route::Protocols(arena)} class="map-table">{ Ui::of(lang).every_protocol }</Link>
+                    <Link to={Route::Protocols(arena)} class="map-table">{ COMPARE_ALL.say(lang) }</Link>
                 }
             </header>
             <ul>{ for own.map(protocol) }</ul>

@@ -4,7 +4,7 @@ use faultline_engine::Trigger;
 use faultline_engine::replay::interference::{self, Interference, Source};
 use faultline_engine::words::stage::HINT;
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Text, Ui, narrate};
+use faultline_engine::words::{Text, narrate};
 use faultline_kernel::Action;
 use yew::prelude::*;
 
@@ -15,6 +15,8 @@ use crate::page::places::playground;
 use crate::page::player::hand::FaultSource;
 use crate::page::player::hand::view::placed::FaultPlace;
 use crate::page::player::menu::FaultMenu;
+use crate::page::player::say::BEGIN_AGAIN;
+use crate::page::player::view::steps::BY_SCRIPT;
 use crate::page::state::{Act, PlayAct, State};
 use crate::page::widgets::context::{use_act, use_lang};
 use crate::page::widgets::icons::{Icon, icon};
@@ -32,6 +34,10 @@ const LEFT_BEHIND: Text = Text::new(
 const OLD_BRANCH: Text = Text::new("Back to the old branch", "回到原来的分支");
 const AT: Text = Text::new("at {}", "第 {}");
 const EARLIER: Text = Text::new("{} more in the script.", "另有 {} 项，见脚本。");
+const NO_FAULTS_YET: Text = Text::new(
+    "None yet. Tap a machine, an envelope or a wire, then play on.",
+    "还没有。点击机器、信封或连线，然后继续播放。",
+);
 const MOST_LISTED: usize = 20;
 const MOST_NAMED: usize = 3;
 const MOST_DEPOSITS: usize = 3;
@@ -62,9 +68,9 @@ pub(crate) fn faults(state: &State, act: &Callback<Act>) -> Html {
                 <h3 id="faults-title">{ if run.world().interleaves() || has_requests { MOVES } else { TITLE }.say(lang) }</h3>
                 <button type="button" class="quiet small undo" disabled={!state.run().can_undo()}
                     onclick={on_click(act, Act::Play(PlayAct::Undo))}>{ UNDO.say(lang) }</button>
-                <button type="button" class="quiet small" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>
+                <button type="button" class="quiet small" onclick={on_press(act, Act::Play(PlayAct::BeginAgain))}>{ BEGIN_AGAIN.say(lang) }</button>
             </div>
-            if own.is_empty() { <p class="gloss">{ Ui::of(lang).opening_more }</p> }
+            if own.is_empty() { <p class="gloss">{ NO_FAULTS_YET.say(lang) }</p> }
             if unlisted > 0 { <p class="gloss">{ fill(EARLIER.say(lang), &[unlisted.to_string()]) }</p> }
             <ul>{ for listed.iter().map(|(nth, _)| card(state, &all, *nth, act)) }</ul>
             // Without this wrapper, removing a button would make Yew rebuild the list and end a slider's drag.
@@ -116,7 +122,7 @@ fn card(state: &State, all: &[Interference], nth: usize, act: &Callback<Act>) ->
             (at(run.index().time(step)), Some(step))
         }
         Source::Rule(Trigger::At(time), _) => (at(*time), None),
-        Source::Rule(Trigger::When(_), _) => (Ui::of(lang).by_script.to_owned(), None),
+        Source::Rule(Trigger::When(_), _) => (BY_SCRIPT.say(lang).to_owned(), None),
     };
     let what = narrate::interference(lang, run, made);
     let said = html! { <><span class="what">{ coloured(run.world(), &what) }</span><span class="when">{ when }</span></> };

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::Text;
 use faultline_engine::words::narrate::phrase;
-use faultline_engine::words::{Text, Ui};
 use faultline_lessons::drafts::FirstDraft;
 use web_sys::Element;
 use yew::prelude::*;
@@ -15,12 +15,14 @@ use super::switches::switches;
 use super::tasks::Tasks;
 use crate::page::places::code::view::sql;
 use crate::page::places::learn::view::lesson::{about, task};
+use crate::page::places::learn::view::your_turn::TO_LESSON;
 use crate::page::places::playground;
 use crate::page::places::playground::draft::view::{mistakes, version_choice};
 use crate::page::places::playground::{RequestButton, cluster};
 use crate::page::player::cured_runs::cured_runs;
 use crate::page::player::hand::view::tray;
 use crate::page::player::run::Run;
+use crate::page::player::say::BEGIN_AGAIN;
 use crate::page::questions::row::{settings_link, to_search, to_settings};
 use crate::page::shell::place::Place;
 use crate::page::state::{Act, PlayAct, State};
@@ -35,7 +37,7 @@ const CUSTOMERS: Text = Text::new("Customers", "用户");
 /// Draws the side panel of a run that is not a lesson.
 #[inline(never)]
 pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
-    let (lang, ui, run) = (state.lang, Ui::of(state.lang), state.run());
+    let (lang, run) = (state.lang, state.run());
     if let Some(draft) = &run.draft {
         return draft_story(state, draft, act);
     }
@@ -71,7 +73,7 @@ pub(crate) fn free_play(state: &State, act: &Callback<Act>) -> Html {
                             <button type="button" onclick={on_click(act, Act::OpenProtocol(playground::id(entry)))}>{ DEFAULTS.say(lang) }</button>
                         }
                         if let Some(back) = state.back_to_lesson() {
-                            <button type="button" onclick={on_click(act, back)}>{ ui.lesson_again }</button>
+                            <button type="button" onclick={on_click(act, back)}>{ TO_LESSON.say(lang) }</button>
                         }
                     </div>
                 }
@@ -162,7 +164,7 @@ fn Customers(&CustomersProps { ref run, streams }: &CustomersProps) -> Html {
                         onclick={on_click(act, Act::Play(PlayAct::Request(nth)))}>{ phrase(lang, &button.label) }</button>
                     <small {id}>{ phrase(lang, &obstacle.clone().unwrap_or_else(|| button.limit(&now))) }</small>
                     if obstacle.as_ref().is_some_and(RequestButton::is_limit) {
-                        <button type="button" class="link" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ Ui::of(lang).challenge_again }</button>
+                        <button type="button" class="link" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ BEGIN_AGAIN.say(lang) }</button>
                     }
                 </div>
                 if button.adds() && cluster::has_leaders(&now) {

@@ -2,12 +2,14 @@
 
 use faultline_engine::catalog::Setup;
 use faultline_engine::script::Change;
-use faultline_engine::words::{Text, Ui, narrate};
+use faultline_engine::words::terms::PROTOCOL;
+use faultline_engine::words::{Text, narrate};
 use faultline_lessons::Lesson;
 use faultline_protocols::settings::{Range, Switch, Value};
 use yew::prelude::*;
 
 use crate::page::places::playground;
+use crate::page::player::settings::form::THE_MISTAKE;
 use crate::page::state::{Act, PlayAct, State};
 use crate::page::widgets::on_click;
 
@@ -25,7 +27,7 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
     let button = |label: &'static str, is_on: bool, is_mistake: bool, does: Act| {
         html! {
             <button type="button" class={is_mistake.then_some("mistake")} aria-pressed={is_on.to_string()}
-                title={is_mistake.then_some(Ui::of(lang).mistake)} data-next={(wants_cure && !is_on && !is_mistake).then_some("")}
+                title={is_mistake.then_some(THE_MISTAKE.say(lang))} data-next={(wants_cure && !is_on && !is_mistake).then_some("")}
                 onclick={(!is_on).then(|| on_click(act, does))}>{ label }</button>
         }
     };
@@ -47,7 +49,7 @@ pub(crate) fn switches(state: &State, act: &Callback<Act>) -> Html {
             let title = narrate::protocol_title(lang, entry.arena, entry.id);
             button(title, entry.id == setup.entry.id, false, Act::Protocol(playground::id(entry)))
         });
-        row(Ui::of(lang).protocol, protocols.collect())
+        row(PROTOCOL.say(lang), protocols.collect())
     });
     let counts = setup.entry.knobs.quantities.iter().filter_map(|quantity| {
         let Range::Count { least, most, .. } = quantity.range else { return None };

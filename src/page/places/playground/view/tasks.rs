@@ -3,11 +3,12 @@
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text, Ui, narrate};
+use faultline_engine::words::{Lang, Text, narrate};
 use yew::prelude::*;
 
 use super::story::use_in_sight;
 use crate::page::places::learn::view::lesson::on_press;
+use crate::page::places::learn::view::list::DONE;
 use crate::page::places::playground::{self, Attack, Task};
 use crate::page::player::run::Run;
 use crate::page::state::{Act, PlayAct};
@@ -71,7 +72,7 @@ pub(crate) fn Tasks(props: &TasksProps) -> Html {
         let said = html! {
             <>
                 if is_ticked || !is_challenge {
-                    <span class="sign" role={is_ticked.then_some("img")} aria-label={is_ticked.then_some(Ui::of(lang).done)}>
+                    <span class="sign" role={is_ticked.then_some("img")} aria-label={is_ticked.then_some(DONE.say(lang))}>
                         { icon(if is_ticked { Icon::Good } else { Icon::Step }) }
                     </span>
                 }

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use std::time::Duration;
 
-use faultline_engine::words::{Text, Ui};
+use faultline_engine::words::Text;
 use faultline_lab::json;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
@@ -20,6 +20,7 @@ use yew::prelude::*;
 use crate::page::places::teach::class::{ClassReport, Shown};
 use crate::page::state::Act;
 use crate::page::widgets::context::{use_act, use_lang};
+use crate::page::widgets::modal::CLOSE;
 
 /// The global in which `static/start.js` leaves the secret that it has taken out of the address.
 const SECRET: &str = "faultlineClassSecret";
@@ -153,7 +154,7 @@ fn Warning() -> Html {
     let close = is_closed.setter();
     html! {
         <p class="class-away" role="alert" popover="manual" ref={warning} hidden={*is_closed} onclick={move |_| close.set(true)}>
-            { AWAY.say(lang) }{ " " }<button type="button" class="link">{ Ui::of(lang).close }</button>
+            { AWAY.say(lang) }{ " " }<button type="button" class="link">{ CLOSE.say(lang) }</button>
         </p>
     }
 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::materials::Materials;
 use super::{PLANNER, rehearsal, sending};
+use crate::page::places::learn::view::list::MINUTES;
 use crate::page::places::teach::TeachMessage;
 use crate::page::places::teach::course::built_in;
 use crate::page::shell::route::Route;
@@ -182,7 +183,7 @@ fn length(lang: Lang, plan: &Plan) -> String {
     let parts = [
         (count, Text::new(lessons, "{} 课 ·")),
         (minutes / 60, Text::new("{} h", "{} 小时")),
-        (minutes % 60, Text::new("{} min", "{} 分钟")),
+        (minutes % 60, MINUTES),
     ];
     let parts = parts.iter().filter(|(count, _)| *count > 0);
     parts

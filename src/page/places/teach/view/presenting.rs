@@ -1,12 +1,13 @@
 //! Presenting: the tips on Teach's home, and the Next, Previous and Exit buttons.
 
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Text, Ui, rush};
+use faultline_engine::words::{Text, rush};
 use yew::prelude::*;
 
 use super::agenda::GO_TO;
 use super::class::{self, class_here};
 use super::exercise;
+use crate::page::places::learn::view::lesson::{NEXT, PREVIOUS};
 use crate::page::places::playground::rush::view::BACK;
 use crate::page::places::teach::TeachMessage;
 use crate::page::places::teach::speaker::NOTES;
@@ -76,7 +77,7 @@ pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
     if state.guise != DisplayMode::Presented {
         return Html::default();
     }
-    let (lang, ui) = (state.lang, Ui::of(state.lang));
+    let lang = state.lang;
     let is_trainer = state.screen.place == Place::Teach || state.class.is_some();
     let exit =
         if is_trainer { Act::Follow(Route::Home(Place::Teach).to_string()) } else { Act::Present };
@@ -98,8 +99,8 @@ pub(crate) fn remote(state: &State, act: &Callback<Act>) -> Html {
             { variation_buttons(state) }
             if state.addressed_run().lesson_state().is_some() {
                 { button("list", icon(Icon::Script), GO_TO.say(lang), Act::Dialog(Some(Dialog::Lessons))) }
-                { button("previous", chevron(false), ui.previous, Act::Clicker { onward: false }) }
-                { button("next", chevron(true), ui.next, Act::Clicker { onward: true }) }
+                { button("previous", chevron(false), PREVIOUS.say(lang), Act::Clicker { onward: false }) }
+                { button("next", chevron(true), NEXT.say(lang), Act::Clicker { onward: true }) }
             }
         </nav>
     }

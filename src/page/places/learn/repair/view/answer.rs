@@ -4,9 +4,10 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 use faultline_engine::fix::Grade;
+use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::repair::CHECKS;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use faultline_lab::repair::RepairReport;
 use faultline_lessons::levels;
 use faultline_protocols::program::Language;
@@ -77,7 +78,7 @@ pub(super) fn answer(state: &State, frame: AnswerFrame) -> Html {
     let (lang, checked) = (state.lang, state.checked_program());
     let report = checked.map(|program| &program.report);
     let is_older = checked.is_some_and(|program| program.text != frame.text);
-    let with_button = |text: Text| fill(text.say(lang), &[Ui::of(lang).find_break]);
+    let with_button = |text: Text| fill(text.say(lang), &[FIND_BREAK.say(lang)]);
     let (headline, sentence) = match report {
         None => (frame.headline.say(lang), with_button(INVITATION)),
         Some(report) if report.grade.is_none() => (CHECKING.say(lang), String::new()),

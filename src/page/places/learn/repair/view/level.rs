@@ -1,7 +1,8 @@
 //! A level's screen: the task, the editor with its hints and help, and the answer beside them.
 
+use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, Ui};
+use faultline_engine::words::{Lang, Text};
 use faultline_lab::repair::check_titles;
 use faultline_lessons::levels::{self, Level};
 use faultline_protocols::program::Language;
@@ -200,7 +201,7 @@ fn LevelScreen(
                 { help(lang, &level.help(lang)) }
                 <div class="code-buttons">
                     <button type="button" class="primary" ref={main_button} onclick={sends(RepairMessage::Check, Some(&side))}
-                        aria-keyshortcuts="Control+Enter Meta+Enter">{ Ui::of(lang).find_break }</button>
+                        aria-keyshortcuts="Control+Enter Meta+Enter">{ FIND_BREAK.say(lang) }</button>
                     { button(HINT_BUTTONS[shown.min(level.hints.len())], RepairMessage::Hint, None, shows_solution) }
                     { button(START_OVER, RepairMessage::StartOver, Some(&editor), false) }
                 </div>

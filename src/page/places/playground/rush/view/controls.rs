@@ -3,23 +3,24 @@
 use faultline_engine::measure::rush::{Fault, FaultEffect, RushDial, RushHour};
 use faultline_engine::script::Change;
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, Ui, narrate, rush as words};
+use faultline_engine::words::{Lang, Text, narrate, rush as words};
 use faultline_kernel::Span;
+use faultline_pictures::scene::wording::PAUSED;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::{Moment, Sender};
 use crate::page::places::playground::rush::RushMessage;
+use crate::page::player::settings::form::THE_MISTAKE;
+use crate::page::player::view::transport::PLAY;
 use crate::page::widgets::icons::{Icon, icon};
 
 const STOP: Text = Text::new("Stop the clock", "停止计时");
-const PLAY: Text = Text::new("Play", "播放");
 const AGAIN: Text = Text::new("Play again", "重播");
 const SKIP: Text = Text::new("Skip to the result", "直接看结果");
 const MACHINES: Text = Text::new("Machines", "机器");
 const PAUSE: Text = Text::new("Pause {}", "暂停 {}");
 const CRASH: Text = Text::new("Crash {}", "宕机 {}");
-const PAUSED: Text = Text::new("paused", "已暂停");
 const DOWN: Text = Text::new("down", "已宕机");
 const WAKE: Text = Text::new("Wake it", "唤醒");
 const RESTART: Text = Text::new("Restart it", "重启");
@@ -150,7 +151,7 @@ fn fixes(plan: &RushHour, lang: Lang, send: &Sender) -> Html {
                 [] if plan.fix.is_empty() => NO_FIX.say(lang).into(),
                 [] => NONE.say(lang).into(),
                 _ if plan.is_mistake(fix) => {
-                    format!("{} · {}", words::changes(lang, plan, fix), Ui::of(lang).mistake)
+                    format!("{} · {}", words::changes(lang, plan, fix), THE_MISTAKE.say(lang))
                 }
                 _ => words::changes(lang, plan, fix),
             };

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use faultline_engine::measure::rush::Counts;
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, Ui, narrate, rush as words};
+use faultline_engine::words::{Lang, Text, narrate, rush as words};
 use faultline_kernel::Span;
 use faultline_lab::experiment;
 use gloo::events::{EventListener, EventListenerOptions};
@@ -18,10 +18,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Rush, RushMessage};
+use crate::page::places::learn::view::your_turn::TO_LESSON;
 use crate::page::places::teach::view::class::{link_for_others, links_are_local};
 use crate::page::shell::place::Place;
 use crate::page::shell::route::Route;
-use crate::page::shell::view::share::{COPY_OF, Copied, LOCAL, qr};
+use crate::page::shell::view::share::{COPY, COPY_OF, Copied, LOCAL, qr};
 use crate::page::state::message::Message;
 use crate::page::state::{Act, DisplayMode, State};
 use crate::page::widgets::context::{Link, use_act, use_lang, use_send};
@@ -29,7 +30,6 @@ use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::on_click;
 
 pub(crate) const BACK: Text = Text::new("Back to Rush hour", "回到高峰时段");
-const TO_LESSON: Text = Text::new("Back to the lesson", "回到课程");
 const ALL_PROTOCOLS: Text = Text::new("All protocols", "全部协议");
 const ONE_ORDER: Text = Text::new("One order", "单个订单");
 const PRESENT: Text = Text::new("Present", "演示");
@@ -237,7 +237,7 @@ pub(crate) fn share(rush: &Rush, lang: Lang) -> Html {
     html! {
         <div class="share">
             if links_are_local() { <p class="local">{ LOCAL.say(lang) }</p> }
-            <Copied id="share-link" title={LINK.say(lang)} button={Ui::of(lang).copy} text={link.clone()} />
+            <Copied id="share-link" title={LINK.say(lang)} button={COPY.say(lang)} text={link.clone()} />
             { qr(lang, &link) }
             <Copied id="share-command" title={COMMAND.say(lang)} text={rush.plan.command()}
                 button={fill(COPY_OF.say(lang), &["faultline rush-hour"])} />
