@@ -1,8 +1,7 @@
-//! The user-facing text in every language: the page's labels, and sentences about steps, events and laws.
+//! The user-facing text in every language: sentences about steps, events and laws.
 
 pub mod anomaly;
 pub mod compare;
-pub mod diagram;
 pub mod experiment;
 pub mod explore;
 pub mod fix;
@@ -17,13 +16,11 @@ pub mod survey;
 pub mod terms;
 pub mod transcript;
 pub mod trials;
-pub mod ui;
 pub mod what_if;
 pub mod why;
 
 pub use faultline_kernel::text::{self, Lang, Text};
 use text::is_chinese;
-pub use ui::Ui;
 
 /// Puts values into a sentence that is given in both languages.
 pub fn say(lang: Lang, en: &'static str, zh: &'static str, values: &[&str]) -> String {
