@@ -203,10 +203,6 @@ impl Lesson {
         self.id.is_empty() || self.id.starts_with(own::PREFIX)
     }
 
-    pub(crate) fn is_recipe(&self) -> bool {
-        RECIPES.contains(&self.id)
-    }
-
     /// Tells whether this is a chapter's review.
     pub(crate) fn is_review(&self) -> bool {
         self.id.starts_with(REVIEW_PREFIX)

@@ -67,11 +67,6 @@ impl Timeline {
         self.go_on_from(step, seed, SlowWires::default())
     }
 
-    /// Creates a run like [`Timeline::undisturbed`], but a slow wire stays slow, just as a cut wire stays cut.
-    pub(crate) fn without_new_faults(&self, step: usize, seed: Seed) -> Timeline {
-        self.go_on_from(step, seed, self.branch().director(step).slow.clone())
-    }
-
     fn go_on_from(&self, step: usize, seed: Seed, slow: SlowWires) -> Timeline {
         let world = self.branch().world(step);
         let director = self.branch().director(step).into_owned();

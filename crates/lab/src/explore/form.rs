@@ -145,7 +145,7 @@ impl Job for Form {
         );
         let chosen = self.laws.iter().find(|law| state.filled.value("law") == Some(law.name));
         let law = chosen.copied().or(self.first);
-        let start = Button {
+        let start = Button { explains: None,
             label: Text::new("Start the search", "开始搜索").say(lang).to_owned(),
             command: Command::Search(Goal::Prove),
             run: 0,

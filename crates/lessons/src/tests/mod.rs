@@ -247,7 +247,7 @@ fn each_is_told_in_both_languages() {
         both(lesson.title(Lang::En), lesson.title(Lang::Zh));
         both(lesson.teaser(Lang::En), lesson.teaser(Lang::Zh));
         let most = if lesson.is_introduction() { 14 } else { 10 };
-        let length = if lesson.is_recipe() { 5..=6 } else { 6..=most };
+        let length = if RECIPES.contains(&lesson.id) { 5..=6 } else { 6..=most };
         assert!(length.contains(&lesson_state.count()));
         loop {
             both(&lesson_state.text(Lang::En).concat(), &lesson_state.text(Lang::Zh).concat());

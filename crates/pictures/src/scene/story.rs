@@ -21,11 +21,16 @@ use crate::key_moments::KeyMoment;
 pub struct Focus {
     /// The steps of a lesson's current part; `None` outside lessons.
     pub part: Option<Range<usize>>,
+    /// The steps that "Why?" lists.
+    pub named: Vec<usize>,
 }
 
 impl Focus {
     pub(super) fn has(&self, step: usize) -> bool {
-        self.part.as_ref().is_some_and(|part| part.contains(&step))
+        match &self.part {
+            Some(part) if self.named.is_empty() => part.contains(&step),
+            _ => self.named.contains(&step),
+        }
     }
 }
 
@@ -82,7 +87,8 @@ impl<'a> Story<'a> {
     ) -> Story<'a> {
         let room = capacity(last, length);
         let part = focus.part.as_ref().map_or(0..0, |part| part.start..part.end.min(last + 1));
-        let named: Vec<_> = key.iter().copied().filter(|step| *step <= last).collect();
+        let named: Vec<_> =
+            focus.named.iter().chain(key).copied().filter(|step| *step <= last).collect();
         let first_steps = first_occurrences(index, &part);
         let repeats = Repeats::of(index, last, &[&named[..], &first_steps].concat());
         let mut story = Story {

@@ -287,5 +287,5 @@ fn focus(props: &TimelineProps) -> Focus {
     let part = lesson_state.map(|lesson_state| {
         lesson_state.target() + 1 - lesson_state.steps()..lesson_state.target() + 1
     });
-    Focus { part }
+    Focus { part, named: Vec::new() }
 }

@@ -48,7 +48,6 @@ fn usual_size(state: &State, (width, height): (i32, i32)) -> Option<(i32, i32)> 
     window.filter(|window| *window > width).map(|window| (window, (height - BAND).max(height / 2)))
 }
 
-pub use timeline_place as stage;
 
 /// Draws the timeline with the menu of what is selected, once its size is known.
 pub fn timeline_place(

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::history;
 pub(crate) use crate::interpreters::sql_markers;
-pub use crate::interpreters::{LUA, PYTHON, SQL, SQL_MARKERS, connect};
+pub(crate) use crate::interpreters::connect;
 use crate::page::shell::saved::local_storage;
 use crate::page::state::Act;
 use crate::page::state::notice::Notice;

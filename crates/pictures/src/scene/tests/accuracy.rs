@@ -36,7 +36,7 @@ fn holds(check: impl Fn(&Timeline, &Focus, &Scene) -> Option<String>) {
         let parts = played.stops.windows(2).map(|pair| (pair[1], Some(pair[0] + 1..pair[1] + 1)));
         for (step, part) in parts.chain([(timeline.len(), None)]) {
             timeline.seek(step);
-            let focus = Focus { part };
+            let focus = Focus { part, named: Vec::new() };
             for place in PLACES {
                 let failure = check(&timeline, &focus, &focused(&timeline, place, &focus));
                 let (id, width) = (script.id, place.width);
@@ -100,6 +100,26 @@ fn a_part_shows_its_news_and_every_kind_of_its_events() {
         let news = part.filter(|step| index.is_news(*step) && !shows(timeline, scene, *step));
         news.chain(unseen.map(|(step, _)| *step as usize)).next().map(|step| format!("step {step}"))
     });
+}
+
+#[test]
+fn what_why_names_is_drawn() {
+    for script in sweep(BUILT_IN) {
+        let mut timeline = Script::parse(script.text).unwrap().play().timeline;
+        let Some((law, step)) = timeline.index().breaks().first().copied() else { continue };
+        timeline.seek(step as usize);
+        let Some(account) = why(&timeline, law) else { continue };
+        let named = account.links.iter().map(|link| link.step as usize).collect();
+        let focus = Focus { part: None, named };
+        for place in PLACES {
+            let scene = focused(&timeline, place, &focus);
+            assert!(
+                focus.named.iter().all(|step| shows(&timeline, &scene, *step)),
+                "{}",
+                script.id
+            );
+        }
+    }
 }
 
 #[test]

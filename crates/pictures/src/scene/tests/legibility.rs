@@ -32,7 +32,7 @@ fn open(id: &str, part: impl Fn(&LessonState) -> usize) -> LessonState {
 fn scene(lesson: &LessonState, (width, height): (f64, f64), lang: Lang) -> Scene {
     let end = lesson.target() + 1;
     let steps = if lesson.number() == 0 || lesson.is_at_fix() { 0 } else { lesson.steps() };
-    let focus = Focus { part: Some(end - steps..end) };
+    let focus = Focus { part: Some(end - steps..end), named: Vec::new() };
     let (viewport, _) = Viewport::enlarged((width, height), lang);
     Scene::in_sight(
         lesson.timeline(),
