@@ -150,7 +150,7 @@ fn removing_a_fault_does_what_why_has_said() {
             let causes = words::why::account(Lang::En, &run, &account);
             let remarks = words::why::remarks(Lang::En, &account).concat();
             for (nth, step) in (run.rules().len()..).zip(faults(&run)) {
-                let cause = causes.iter().find(|cause| cause.step as usize == step);
+                let cause = causes.iter().find(|cause| cause.step == step);
                 let note = cause.map_or("", |cause| &cause.note);
                 let is_needed = note == "Without this, the law is not broken.";
                 let is_spare = remarks.contains(&format!("Step {step} was not needed"));

@@ -14,6 +14,7 @@ const CLASS_OF_10E07BC: &str = include_str!("../data/released/10e07bc/class.json
 const CLASS_OF_9E5A4C9: &str = include_str!("../data/released/9e5a4c9/class.json");
 const CLASS_OF_2819C9A: &str = include_str!("../data/released/2819c9a/class.json");
 const CLASS_OF_114EA0E: &str = include_str!("../data/released/114ea0e/class.json");
+const CLASS_OF_EF356F5: &str = include_str!("../data/released/ef356f5/class.json");
 const SECRET: &str = "0123456789abcdef";
 
 /// A server that was started where the class's file was left.
@@ -25,11 +26,17 @@ struct Server {
 
 impl Server {
     fn start(class: &str) -> Server {
+        Server::start_after("127.0.0.1", class)
+    }
+
+    /// Starts on loopback, after a server that listened on `old_address`.
+    fn start_after(old_address: &str, class: &str) -> Server {
         let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
         let state = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-class");
         let file = state.join(format!("faultline/classes/127.0.0.1-{}.json", address.port()));
         fs::create_dir_all(file.parent().unwrap()).unwrap();
-        fs::write(&file, class).unwrap();
+        fs::write(file.with_file_name(format!("{old_address}-{}.json", address.port())), class)
+            .unwrap();
 
         let port = address.port().to_string();
         let mut command = faultline(&[
@@ -70,6 +77,9 @@ impl Drop for Server {
     fn drop(&mut self) {
         let _ = self.process.kill().and_then(|()| self.process.wait());
         let _ = fs::remove_file(&self.file);
+        let _ = fs::remove_file(
+            self.file.with_file_name(format!("0.0.0.0-{}.json", self.address.port())),
+        );
     }
 }
 
@@ -141,4 +151,18 @@ fn a_released_class_goes_on_with_its_open_goal_and_its_wins() {
         assert_eq!(seen["link"], "learn/the-lock-that-expired/damage/goal");
     }
     server.assert_keeps_exercises(CLASS_OF_114EA0E);
+}
+
+#[test]
+fn a_released_class_that_listened_on_all_networks_goes_on() {
+    let mut server = Server::start_after("0.0.0.0", CLASS_OF_EF356F5);
+    assert!(server.last_line().starts_with("The last class goes on"));
+
+    for (phone, right) in [("a2ef895826d2ad98995a807e", 2), ("5ed620cb92158baf37423137", 0)] {
+        assert_eq!(
+            server.get(&format!("/class/now?device={phone}"), "")["seen"]["score"],
+            json!([right, 2])
+        );
+    }
+    server.assert_keeps_exercises(CLASS_OF_EF356F5);
 }

@@ -1,5 +1,6 @@
 //! The library, used from another crate.
 
+mod outside;
 #[path = "../../examples/own_commit.rs"]
 mod own_commit;
 #[path = "../../examples/own_lock.rs"]

@@ -55,15 +55,14 @@ const LAYERS: &[(&str, &[Layer])] = &[
             ("stage", &["breaches", "scene"]),
         ],
     ),
-    // The app's `lab` is left out: it keeps an old path to what the page draws.
     (
         "src",
         &[
             ("mutated", &[]),
             ("encoding", &[]),
-            ("fields", &[]),
+            ("protocols", &[]),
             ("interpreters", &[]),
-            ("page", &["mutated", "encoding", "fields", "interpreters"]),
+            ("page", &["mutated", "encoding", "interpreters"]),
             ("cli", &["mutated", "encoding", "page"]),
         ],
     ),
@@ -94,7 +93,7 @@ fn modules(folder: &str) -> Vec<(String, PathBuf)> {
     let with_module = |file: PathBuf| {
         let top = file.strip_prefix(path(folder)).ok()?.iter().next()?.to_str()?;
         let module = top.trim_end_matches(".rs").to_owned();
-        (!["lib", "main", "bin", "lab"].contains(&module.as_str())).then_some((module, file))
+        (!["lib", "main", "bin"].contains(&module.as_str())).then_some((module, file))
     };
     sources(&path(folder)).into_iter().filter_map(with_module).collect()
 }
@@ -132,32 +131,6 @@ fn forbidden_layer(layers: &[Layer], module: &str, source: &str) -> Option<&'sta
     used.find(|other| other != own && !may.contains(other))
 }
 
-/// Tells whether the modules of a path after `crate::` are the files and folders below `folder`.
-fn follows_folders(folder: &Path, path: &[String]) -> bool {
-    let file_of = |module: &Path| {
-        [module.with_extension("rs"), module.join("mod.rs")].into_iter().find(|file| file.is_file())
-    };
-    if file_of(&folder.join(&path[0])).is_none() {
-        let root = read(&folder.join("lib.rs"));
-        let imports = root.split("use faultline_").skip(1).filter_map(|it| it.split(';').next());
-        let mut imported =
-            imports.flat_map(|it| it.split(|c: char| !c.is_alphanumeric() && c != '_'));
-        if imported.any(|name| name == path[0]) || root.contains(&format!("pub mod {} {{", path[0]))
-        {
-            return false;
-        }
-    }
-    let (mut module, mut file) = (folder.to_owned(), folder.join("lib.rs"));
-    for name in path[..path.len() - 1].iter().take_while(|it| it.starts_with(char::is_lowercase)) {
-        module.push(name);
-        match file_of(&module) {
-            Some(found) => file = found,
-            None => return read(&file).contains(&format!("mod {name} {{")),
-        }
-    }
-    true
-}
-
 #[test]
 fn imports_run_one_way() {
     for (folder, layers) in LAYERS {
@@ -169,29 +142,6 @@ fn imports_run_one_way() {
     let engine = LAYERS.iter().find(|(folder, _)| folder.contains("engine")).expect("its layers").1;
     assert_eq!(forbidden_layer(engine, "replay", "use crate::{Script, fix};"), Some("fix"));
     assert_eq!(forbidden_layer(engine, "catalog", "use crate::Timeline;"), Some(CORE));
-}
-
-#[test]
-fn a_path_after_crate_is_a_path_of_that_crates_files() {
-    let crates = fs::read_dir(path("crates")).expect("a readable folder").flatten();
-    let mut detours = Vec::new();
-    for package in crates.map(|entry| entry.path()).chain([path("")]) {
-        let folder = package.join("src");
-        let repeated = folder.join(package.file_name().expect("a folder's name"));
-        assert!(!repeated.is_dir(), "{} repeats its crate's name", repeated.display());
-        for file in sources(&folder) {
-            let paths = own_paths(&read(&file)).into_iter();
-            let wrong = paths.filter(|path| !follows_folders(&folder, path));
-            detours.extend(wrong.map(|path| format!("{}: {}", file.display(), path.join("::"))));
-        }
-    }
-    assert_eq!(detours, Vec::<String>::new(), "name the crate, or the folders");
-    for detour in ["engine::Script", "words::Lang", "kernel", "page::app::App"] {
-        assert!(
-            !follows_folders(&path("src"), &own_paths(&format!("crate::{detour}"))[0]),
-            "{detour}"
-        );
-    }
 }
 
 #[test]

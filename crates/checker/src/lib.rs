@@ -21,7 +21,7 @@ mod judge;
 pub mod linearizability;
 mod liveness;
 mod memory;
-pub mod model;
+pub(crate) mod model;
 mod outcome;
 pub mod parallel;
 mod path;

@@ -6,16 +6,16 @@
 //! [`services`] has Redis, memcached, ZooKeeper, etcd and a file system as state machines. [`text`] holds a text in
 //! English and Chinese, for all the crates above.
 
-pub mod action;
-pub mod fingerprint;
+pub(crate) mod action;
+pub(crate) mod fingerprint;
 mod mid_step;
-pub mod network;
-pub mod node;
-pub mod outcome;
+pub(crate) mod network;
+pub(crate) mod node;
+pub(crate) mod outcome;
 pub mod phrase;
-pub mod protocol;
+pub(crate) mod protocol;
 mod rare;
-pub mod rng;
+pub(crate) mod rng;
 pub mod services;
 mod size;
 pub mod sorted;

@@ -40,7 +40,7 @@ pub enum Clock {
 }
 
 /// The remaining time of each running timer.
-pub type Timers<T> = LiteMap<T, Countdown>;
+pub(crate) type Timers<T> = LiteMap<T, Countdown>;
 
 /// The volatile state of a node, which a crash destroys.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -87,7 +87,7 @@ impl Rng {
 
     /// Draws a span within `range` to break a tie between `of` nodes. With `Rng::Least`, the values are spread evenly
     /// over the range by the node's index `nth`, so that they still differ.
-    pub fn span_apart(&mut self, range: (Span, Span), nth: u8, of: u8) -> Span {
+    pub(crate) fn span_apart(&mut self, range: (Span, Span), nth: u8, of: u8) -> Span {
         match self {
             Rng::Seeded(_) => self.span(range),
             Rng::Least => {

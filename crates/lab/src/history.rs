@@ -18,7 +18,7 @@ const LOCAL: Text = Text::new(
     "这里没有询问任何其他机器：这些调用都是各自直接放行的。",
 );
 
-pub struct History {
+pub(crate) struct History {
     names: Vec<String>,
     operations: Vec<Operation>,
     opening: Vec<i64>,
@@ -28,7 +28,7 @@ pub struct History {
 }
 
 impl History {
-    pub fn of(run: &Timeline) -> History {
+    pub(crate) fn of(run: &Timeline) -> History {
         let operations = operations(run);
         History {
             names: run.world().names(),

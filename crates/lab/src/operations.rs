@@ -5,7 +5,7 @@ use faultline_kernel::NodeId;
 use faultline_protocols::call::{Call, Passing, What};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Operation {
+pub(crate) struct Operation {
     pub who: NodeId,
     pub call: &'static Call,
     number: u64,
@@ -20,7 +20,7 @@ pub struct Operation {
 }
 
 /// Lists the operations of the current branch, in the order of the calls.
-pub fn operations(run: &Timeline) -> Vec<Operation> {
+pub(crate) fn operations(run: &Timeline) -> Vec<Operation> {
     let mut all: Vec<Operation> = Vec::new();
     for step in 1..=run.len() as u32 {
         let Some(record) = run.record(step as usize) else { continue };
@@ -57,7 +57,7 @@ pub fn operations(run: &Timeline) -> Vec<Operation> {
 }
 
 /// Groups operations by object. The objects are in the order of their first use.
-pub fn by_object(operations: &[Operation]) -> Vec<Vec<&Operation>> {
+pub(crate) fn by_object(operations: &[Operation]) -> Vec<Vec<&Operation>> {
     let mut parts: Vec<Vec<&Operation>> = Vec::new();
     for one in operations {
         match parts.iter_mut().find(|part| part[0].call.on == one.call.on) {

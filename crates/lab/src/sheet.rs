@@ -179,7 +179,7 @@ impl Sheet {
     }
 
     #[must_use]
-    pub fn saying(self, tone: Tone, text: impl Into<String>) -> Sheet {
+    pub(crate) fn saying(self, tone: Tone, text: impl Into<String>) -> Sheet {
         self.with(Block::Text(Item { text: text.into(), tone, ..Item::default() }))
     }
 }

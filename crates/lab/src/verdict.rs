@@ -12,7 +12,7 @@ use super::operations::Operation;
 /// Checks an object's history against each of its models. `opening` holds the accounts' opening balances.
 ///
 /// Returns each model with the index of the operation that cannot be linearized, if there is one.
-pub fn judge(operations: &[&Operation], opening: &[i64]) -> Vec<(Like, Option<usize>)> {
+pub(crate) fn judge(operations: &[&Operation], opening: &[i64]) -> Vec<(Like, Option<usize>)> {
     let takes = |one: &Operation| one.call.does == Effect::Acquire;
     let has_tokens = operations.iter().any(|one| takes(one) && !one.answer.is_empty());
     let like = operations.first().map_or(&[][..], |one| one.call.on.like);
@@ -54,7 +54,7 @@ pub fn judge(operations: &[&Operation], opening: &[i64]) -> Vec<(Like, Option<us
 }
 
 /// Returns the opening balance of each account.
-pub fn opening(run: &Timeline) -> Vec<i64> {
+pub(crate) fn opening(run: &Timeline) -> Vec<i64> {
     let books = run.branch().world(0).books();
     books.accounts.iter().map(|account| account.balance.0).collect()
 }

@@ -138,7 +138,7 @@ impl Glance {
     }
 
     /// Sets the badge to `what`, and marks the node as busy if `what` is `Some`.
-    pub fn busy_with(self, what: Option<impl Into<Phrase>>) -> Glance {
+    pub(crate) fn busy_with(self, what: Option<impl Into<Phrase>>) -> Glance {
         Glance { busy: what.is_some(), badge: what.map(Into::into), ..self }
     }
 }

@@ -85,8 +85,7 @@ pub use server::{
     Committed, Executed, Race, RaceKind, RuleInputs, SqlHistory, Unhashed, UnobservedIds,
 };
 pub use tree::{
-    Datum, Decimal, Engine, Level, MAX_CALLS, MAX_NESTING, MAX_ROWS, MAX_SQL_BYTES, Never, Recipe,
-    Refusal, Sql,
+    Datum, Decimal, Engine, Level, MAX_CALLS, MAX_ROWS, MAX_SQL_BYTES, Never, Recipe, Refusal, Sql,
 };
 pub use typed::{
     Change, Condition, Database, Isolation, Locking, Replies, Reply, SqlError, Statement, Table,

@@ -61,7 +61,7 @@ impl Challenge {
 
 /// Returns the laws that do not hold at the end of `run`, or `None` if the run has not ended or its
 /// lesson has not yet revealed the ending.
-pub fn broken_at_the_end(run: &Run) -> Option<Vec<Law>> {
+pub(crate) fn broken_at_the_end(run: &Run) -> Option<Vec<Law>> {
     if run.seen() < usize::MAX {
         return None;
     }

@@ -10,7 +10,7 @@ use faultline_lessons::{Lesson, LessonState};
 use super::run::Run;
 
 /// The source script of a run that is not shown as a lesson.
-pub struct Origin {
+pub(crate) struct Origin {
     pub lesson: Arc<Lesson>,
     /// The step at which the script's moves end.
     end: usize,
@@ -19,7 +19,7 @@ pub struct Origin {
 
 impl Origin {
     /// Returns whether `run` still has the script's setup, a single branch, and the script's final position.
-    pub fn is_of(&self, run: &Timeline) -> bool {
+    pub(crate) fn is_of(&self, run: &Timeline) -> bool {
         run.branches().len() == 1
             && run.position() == self.end
             && *run.setup() == self.lesson.script.setup

@@ -8,7 +8,6 @@ use faultline_protocols::Arena;
 use faultline_protocols::ledger::{Books, Cents};
 
 use super::run::branch_name;
-use crate::page::shell::scripts::Trouble;
 use crate::page::state::notice::{Notice, Part, Unreadable};
 
 /// The maximum number of successful payments that a headline lists separately. Above it, payments
@@ -16,7 +15,7 @@ use crate::page::state::notice::{Notice, Part, Unreadable};
 const MOST_LISTED_SINGLY: usize = 3;
 
 /// Returns a run's title: its number, protocol and changed settings.
-pub fn run_title(lang: Lang, at: usize, run: &Timeline) -> String {
+pub(crate) fn run_title(lang: Lang, at: usize, run: &Timeline) -> String {
     let setup = run.setup();
     let mut title = fill(
         RUN.say(lang),
@@ -30,7 +29,7 @@ pub fn run_title(lang: Lang, at: usize, run: &Timeline) -> String {
 }
 
 /// Returns a run's title, followed by the branch's name if there are several branches.
-pub fn branch_title(lang: Lang, at: usize, run: &Timeline) -> String {
+pub(crate) fn branch_title(lang: Lang, at: usize, run: &Timeline) -> String {
     let title = run_title(lang, at, run);
     if run.branches().len() == 1 {
         return title;
@@ -39,17 +38,13 @@ pub fn branch_title(lang: Lang, at: usize, run: &Timeline) -> String {
 }
 
 /// Formats `time` as seconds with three decimals.
-pub fn seconds(time: Span) -> String {
+pub(crate) fn seconds(time: Span) -> String {
     let ms = time.as_us() / 1_000;
     format!("{}.{:03}", ms / 1_000, ms % 1_000)
 }
 
 /// Splits a headline into clauses, each with its separator and whether it is about a successful payment.
-pub fn parts(lang: Lang, arena: &Arena, books: &Books, headline: &str) -> Vec<(String, bool)> {
-    parts_of_calls(lang, arena, &[], books, headline)
-}
-
-/// Splits a headline like [`parts`], for requests that have the names in `calls`.
+/// `calls` has the names of the requests, if they have any.
 pub(crate) fn parts_of_calls(
     lang: Lang,
     arena: &Arena,
@@ -89,7 +84,7 @@ pub(crate) fn parts_of_calls(
 }
 
 /// Describes money that appeared or vanished, or returns `None` if `drift` is zero.
-pub fn drift(lang: Lang, drift: Cents) -> Option<String> {
+pub(crate) fn drift(lang: Lang, drift: Cents) -> Option<String> {
     match drift.0 {
         0 => None,
         up if up > 0 => Some(fill(MONEY_CREATED.say(lang), &[drift.to_string()])),
@@ -97,7 +92,7 @@ pub fn drift(lang: Lang, drift: Cents) -> Option<String> {
     }
 }
 
-pub fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
+pub(crate) fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
     match notice {
         Notice::Refused(why) => fill(REFUSED.say(lang), &[narrate::refusal(lang, names, why)]),
         Notice::Ended(PlayError::StandsStill) => STANDS_STILL.say(lang).to_owned(),
@@ -322,14 +317,9 @@ pub(crate) fn line_and_column(lang: Lang, line: usize, column: usize) -> String 
 }
 
 /// Prefixes a message with its line and column.
-pub fn placed(lang: Lang, (line, column): (u32, u32), what: &str) -> String {
+pub(crate) fn placed(lang: Lang, (line, column): (u32, u32), what: &str) -> String {
     let place = line_and_column(lang, line as usize, column as usize);
     labelled(lang, &place, what)
-}
-
-pub fn trouble(lang: Lang, trouble: &Trouble) -> String {
-    let place = line_and_column(lang, trouble.line, trouble.column);
-    labelled(lang, &place, &trouble.what)
 }
 
 #[cfg(test)]
@@ -359,7 +349,7 @@ mod tests {
         let (arena, books) = (run.setup().entry.arena, run.world().books());
         for lang in Lang::ALL {
             let headline = narrate::headline(lang, arena, &books);
-            let parts = parts(lang, arena, &books, &headline);
+            let parts = parts_of_calls(lang, arena, &[], &books, &headline);
             assert_eq!(
                 parts.iter().map(|(_, is_fine)| *is_fine).collect::<Vec<_>>(),
                 [false, true]

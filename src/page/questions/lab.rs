@@ -8,7 +8,6 @@ use super::sheet::SheetBlock;
 use crate::page::shell::place::{Place, Screen};
 use crate::page::state::{Act, Lab, LabAct, State};
 use crate::page::widgets::busy::ONE_MOMENT;
-use crate::page::widgets::context::Shell;
 use crate::page::widgets::crumb::crumb;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::modal::CLOSE;

@@ -4,7 +4,7 @@
 
 pub(crate) mod comparison;
 pub(crate) mod fixes;
-pub mod lab;
+pub(crate) mod lab;
 pub(crate) mod picture_link;
 pub(crate) mod row;
 pub(crate) mod sheet;

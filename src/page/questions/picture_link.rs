@@ -9,7 +9,7 @@
 //! The address bar has `ROUTE/with/LINK`. A browser that has the run, as after a reload or Back, shows the picture over
 //! it. Any other opens the link.
 
-use faultline_engine::link::{self, LinkError, PREFIX};
+use faultline_engine::link::{self, PREFIX};
 use faultline_protocols::program;
 
 use super::comparison::{CompareMessage, RivalKind, VERSUS};

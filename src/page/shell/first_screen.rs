@@ -18,7 +18,7 @@ use crate::page::widgets::written;
 const STAGES: [(i32, i32); 4] = [(390, 470), (820, 700), (1366, 340), (1440, 520)];
 
 /// Renders the first screen in every language.
-pub fn screens() -> String {
+pub(crate) fn screens() -> String {
     Lang::ALL.map(screen).concat()
 }
 

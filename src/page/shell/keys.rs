@@ -4,7 +4,7 @@ use crate::page::state::{Act, Dialog};
 
 /// The kind of element that has the focus.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Focus {
+pub(crate) struct Focus {
     /// A text field: every key is text.
     pub writing: bool,
     /// A slider or a select, which uses the arrow keys, Home and End.
@@ -22,7 +22,7 @@ impl Focus {
     }
 }
 
-pub fn meaning(key: &str, focus: Focus) -> Option<Act> {
+pub(crate) fn meaning(key: &str, focus: Focus) -> Option<Act> {
     if focus.writing || focus.clicking && !key.starts_with("Page") {
         return None;
     }

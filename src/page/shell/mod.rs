@@ -3,10 +3,10 @@
 //! [`saved`] keeps the session, with the learner's progress, in the browser's storage.
 
 #[cfg(not(target_arch = "wasm32"))]
-pub mod first_screen;
-pub mod keys;
+pub(crate) mod first_screen;
+pub(crate) mod keys;
 pub(crate) mod layer;
-pub mod opening;
+pub(crate) mod opening;
 pub(crate) mod place;
 pub(crate) mod route;
 pub mod saved;

@@ -4,12 +4,12 @@ use faultline_engine::catalog::{self, Setup};
 use faultline_engine::{Anchor, Instruction, Rule, Timeline, Trigger};
 use faultline_kernel::{Action, NodeId, Span};
 
-pub const FIRST_LESSON: &str = "the-lock-that-expired";
+pub(crate) const FIRST_LESSON: &str = "the-lock-that-expired";
 /// The initially selected node: the worker that pauses.
-pub const FIRST_SELECTED: NodeId = NodeId(1);
+pub(crate) const FIRST_SELECTED: NodeId = NodeId(1);
 
 /// Returns a run in which an order is submitted and the worker that acquires its lock pauses.
-pub fn first() -> Timeline {
+pub(crate) fn first() -> Timeline {
     let submit = Rule {
         trigger: Trigger::At(Span::ZERO),
         instruction: Instruction::Do(Action::Command(0)),

@@ -1,6 +1,6 @@
 //! Runs as scripts and links.
 
-use faultline_engine::link::{self, End, LinkError};
+use faultline_engine::link::{self, End};
 use faultline_engine::script::{Found, Halt, MOST_BYTES, Performance, Script, ScriptError, Unmet};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{MoveError, PlayError, Timeline};

@@ -6,9 +6,8 @@ use faultline_engine::Instruction;
 use faultline_engine::replay::interference::Interference;
 use faultline_engine::script::View;
 use faultline_kernel::{NodeId, Span};
-use faultline_lab::Command;
 
-use super::{Act, DisplayMode, LabAct, State};
+use super::{Act, DisplayMode, State};
 use crate::page::places::code::CodeMessage;
 use crate::page::places::learn::LearnMessage;
 use crate::page::places::learn::fix::FixMessage;

@@ -31,7 +31,7 @@ use crate::page::player::pace::Speed;
 use crate::page::player::run::{self, Run};
 use crate::page::player::selection::Selection;
 use crate::page::player::settings::Sliders;
-use crate::page::questions::comparison::{CompareMessage, Rivals, RunComparison};
+use crate::page::questions::comparison::{Rivals, RunComparison};
 use crate::page::questions::fixes::Fixes;
 use crate::page::questions::weak_spots::WeakSpots;
 use crate::page::questions::why::OpenWhy;

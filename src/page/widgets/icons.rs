@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::page::shell::place::Place;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Icon {
+pub(crate) enum Icon {
     Start,
     Back,
     Play,
@@ -17,7 +17,6 @@ pub enum Icon {
     Open,
     Close,
     Lesson,
-    Settings,
     Script,
     Share,
     Theme,
@@ -41,7 +40,6 @@ impl Icon {
             Icon::Lesson => {
                 "M8 4.2C6.5 3 4.5 2.7 2 3v9c2.500-.3 4.500 0 6 1.200 1.500-1.200 3.500-1.500 6-1.200V3c-2.500-.3-4.500 0-6 1.200zM8 4.200v9"
             }
-            Icon::Settings => "M2 5h5M11 5h3M2 11h3M9 11h5M9 3v4M7 9v4",
             Icon::Bolt => "M9 1.5 3 9h4.5L7 14.5 13 7H8.5z",
             Icon::Script => "M3 3.5h10M3 6.5h7M3 9.5h9M3 12.5h5",
             Icon::Share => {
@@ -59,7 +57,7 @@ impl Icon {
     }
 }
 
-pub fn icon(icon: Icon) -> Html {
+pub(crate) fn icon(icon: Icon) -> Html {
     drawn(if icon.is_solid() { "icon solid" } else { "icon" }, icon.path())
 }
 

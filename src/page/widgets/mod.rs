@@ -7,11 +7,11 @@ pub(crate) mod crumb;
 pub(crate) mod dom;
 pub(crate) mod download;
 pub(crate) mod focus;
-pub mod icons;
+pub(crate) mod icons;
 pub(crate) mod jump;
-pub mod modal;
-pub mod named;
-pub mod names;
+pub(crate) mod modal;
+pub(crate) mod named;
+pub(crate) mod names;
 pub(crate) mod prose;
 pub(crate) mod track_slider;
 

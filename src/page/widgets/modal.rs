@@ -9,7 +9,7 @@ use super::icons::{Icon, icon};
 pub(crate) const CLOSE: Text = Text::new("Close", "关闭");
 
 #[derive(Properties, PartialEq)]
-pub struct ModalProps {
+pub(crate) struct ModalProps {
     pub title: AttrValue,
     pub lang: Lang,
     pub on_close: Callback<()>,
@@ -18,7 +18,7 @@ pub struct ModalProps {
 
 /// Draws a modal dialog, which is open for as long as it is mounted.
 #[component]
-pub fn Modal(props: &ModalProps) -> Html {
+pub(crate) fn Modal(props: &ModalProps) -> Html {
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
         let before = gloo::utils::document().active_element();

@@ -9,11 +9,6 @@ use yew::prelude::*;
 use super::prose::with_code;
 use crate::page::widgets::names::{Part, parts, with_spoken};
 
-/// Marks the names in a text, without colours.
-pub fn named(names: &[String], text: &str) -> Html {
-    marked(names, &[], text)
-}
-
 pub(crate) fn coloured(world: &Simulation, text: &str) -> Html {
     marked(&with_spoken(world), &palette(world).repeat(1 + Lang::ALL.len()), text)
 }

@@ -4,7 +4,7 @@ use faultline_engine::words::{Lang, narrate};
 use faultline_protocols::simulation::Simulation;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part<'t> {
+pub(crate) enum Part<'t> {
     Text(&'t str),
     /// The node's index, and its name as written in the text.
     Name(usize, &'t str),
@@ -23,7 +23,7 @@ pub(crate) fn with_spoken(world: &Simulation) -> Vec<String> {
     names
 }
 
-pub fn parts<'t>(names: &[String], text: &'t str) -> Vec<Part<'t>> {
+pub(crate) fn parts<'t>(names: &[String], text: &'t str) -> Vec<Part<'t>> {
     let mut parts = Vec::new();
     let (mut said, mut at) = (0, 0);
     while let Some(letter) = text[at..].chars().next() {

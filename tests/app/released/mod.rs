@@ -5,12 +5,13 @@ mod of_10e07bc;
 mod of_114ea0e;
 mod of_2819c9a;
 mod of_9e5a4c9;
+mod of_ef356f5;
 mod runs;
 mod visit;
 
 use faultline::page::app::{App, AppProps};
 use faultline::page::run::Run;
-use faultline::page::saved::fields::Reader;
+use faultline::page::saved::released::fields::Reader;
 use faultline::page::saved::{restore, save};
 use faultline::page::scripts::{Linked, open_link};
 use faultline::page::state::notice::{Notice, Part};
@@ -150,6 +151,11 @@ fn assert_keeps_session(page: &State, mut then: Value, name: &str) {
         {
             then.clone_from(now);
         }
+        // The list of open panels has become Inspect's tab, which the tests of version 2 follow.
+        record
+            .get_mut("preferences")
+            .and_then(Value::as_object_mut)
+            .map(|preferences| preferences.remove("tabs"));
         // A part that is gone leads to the one that has taken it in.
         let lesson = record["run"][1]["lesson"]["id"].as_str().unwrap_or_default().to_owned();
         if let Some(part) = record.pointer_mut("/run/1/lesson/bookmark/part")

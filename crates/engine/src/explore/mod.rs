@@ -26,7 +26,7 @@
 
 mod adversary;
 mod any_order;
-pub mod asynchronous;
+pub(crate) mod asynchronous;
 mod bounds;
 mod breadth_first;
 mod depth_first;
@@ -46,7 +46,7 @@ mod second_click;
 mod seen;
 mod split_question;
 mod state;
-pub mod timed;
+pub(crate) mod timed;
 mod workloads;
 
 #[cfg(all(test, not(target_arch = "wasm32")))]

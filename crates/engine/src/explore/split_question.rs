@@ -57,7 +57,7 @@ impl Bounds {
     /// Restricts these bounds to the faults that `team` must tolerate: crashes that leave enough members running, and
     /// lost, duplicated and late messages.
     #[must_use]
-    pub fn leaving_others(&self, team: &Team) -> Bounds {
+    pub(crate) fn leaving_others(&self, team: &Team) -> Bounds {
         let victims: Vec<NodeId> =
             team.members.iter().copied().filter(|member| self.may_suffer(*member)).collect();
         // If enough members are exempt from faults, the others may crash any number of times.

@@ -238,7 +238,7 @@ fn reported_error(run: &Timeline, step: usize, verb: &str) -> Option<Raised> {
 }
 
 /// Returns the error that prevents a program from starting, if any.
-pub fn cannot_begin(program: &Program) -> Option<Raised> {
+pub(crate) fn cannot_begin(program: &Program) -> Option<Raised> {
     program.trouble().map(|(line, error)| Raised { line, error })
 }
 

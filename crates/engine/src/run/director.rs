@@ -83,7 +83,7 @@ impl Director {
         agenda.chain(self.waiting.iter().map(|(rule, _)| (rule.line, &rule.instruction)))
     }
 
-    pub fn next_planned(&self) -> Option<Span> {
+    pub(crate) fn next_planned(&self) -> Option<Span> {
         self.agenda.keys().next().map(|(time, _)| *time)
     }
 

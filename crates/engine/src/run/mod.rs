@@ -7,8 +7,8 @@
 //! both in a run and in a search.
 
 pub mod branch;
-pub mod director;
-pub mod index;
+pub(crate) mod director;
+pub(crate) mod index;
 pub mod instruction;
 pub mod news;
 mod outcome;
@@ -16,7 +16,7 @@ pub mod partition;
 pub(super) mod play_out;
 mod repeats;
 pub mod slow;
-pub mod timeline;
+pub(crate) mod timeline;
 pub mod turns;
 mod unanswered;
 pub mod undone;

@@ -13,14 +13,14 @@ use super::slow::{Slow, SlowWires};
 use crate::catalog::Setup;
 
 /// The maximum number of steps in a branch.
-pub const MOST_STEPS: usize = 200_000;
+pub(crate) const MOST_STEPS: usize = 200_000;
 
 /// The number of steps after which `play until quiet` treats a run as endless. A browser plays them in half a second.
-pub const MOST_UNTIL_QUIET: u32 = 10_000;
+pub(crate) const MOST_UNTIL_QUIET: u32 = 10_000;
 
 /// The number of messages in flight at which playing stops. A node that retries for ever while nobody receives fills
 /// the network, which makes every step slower and every snapshot larger.
-pub const MOST_UNDER_WAY: usize = 4_096;
+pub(crate) const MOST_UNDER_WAY: usize = 4_096;
 
 #[derive(Clone)]
 pub struct Timeline {
@@ -391,7 +391,7 @@ impl Timeline {
     }
 
     /// Returns the moves that lead to `step`, with the actions of the steps in `instead` replaced. Steps count from 1.
-    pub fn moves_but(&self, step: usize, instead: &[(u32, Action)]) -> Vec<Move> {
+    pub(crate) fn moves_but(&self, step: usize, instead: &[(u32, Action)]) -> Vec<Move> {
         let mut moves = Vec::new();
         let entries = self.branch().log().iter().take(step);
         for (number, entry) in (1..).zip(entries) {

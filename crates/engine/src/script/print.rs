@@ -143,7 +143,7 @@ impl Vocabulary {
     }
 
     /// Formats the position of a message, such as `worker-a -> bank #2`.
-    pub fn in_flight(&self, at: InFlight) -> String {
+    pub(crate) fn in_flight(&self, at: InFlight) -> String {
         let link = format!("{} -> {}", self.name(at.from), self.name(at.to));
         if at.nth == 0 { link } else { format!("{link} #{}", u32::from(at.nth) + 1) }
     }

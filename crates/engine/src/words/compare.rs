@@ -5,7 +5,7 @@ use super::report::stamp;
 use super::{Lang, Text, say};
 use crate::explain::compare::{Comparison, Side};
 
-pub const PARTING: Text = Text::new("From here on they differ", "从这里开始不同");
+pub(crate) const PARTING: Text = Text::new("From here on they differ", "从这里开始不同");
 
 /// Describes the first difference: a title, the step of the first run, and that of the second. Returns `None` if the
 /// runs do not differ.

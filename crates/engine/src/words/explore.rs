@@ -10,7 +10,6 @@ use super::text::fill;
 use super::{Lang, Text, say};
 use crate::explore::{Bounds, Fault, Faults, Happened, LeftOut, Progress, Way};
 
-
 pub const FIND_BREAK: Text = Text::new("Find a way to break it", "寻找反例");
 
 pub fn fault_title(lang: Lang, fault: Fault) -> &'static str {

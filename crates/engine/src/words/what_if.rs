@@ -1,7 +1,6 @@
 //! Describes how a run ends with other values of a setting or of a fault's duration.
 
 use faultline_kernel::{Action, Span};
-use faultline_protocols::ledger::Law;
 
 use super::narrate::{capitalised, instruction_phrase, message_phrase, news, span};
 use super::text::{fill, labelled};

@@ -13,7 +13,6 @@ use faultline_engine::words::{Lang, Text};
 use faultline_kernel::{Action, InFlight};
 use serde::{Deserialize, Serialize};
 
-use super::ask::Command;
 use super::footnotes::Footnotes;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Item, Line, Place, Sheet, Tone};

@@ -17,7 +17,7 @@ const MOST_FAULTS: u32 = 4;
 const MOST_TIMERS: u32 = 12;
 const SECOND_CLICK: &str = "second-click";
 
-pub struct Form {
+pub(crate) struct Form {
     laws: &'static [Law],
     /// The first law that the run breaks, or else the first of its laws.
     first: Option<Law>,
@@ -26,7 +26,7 @@ pub struct Form {
 
 impl Form {
     /// Creates the form, which is the same for both goals: a search that finds nothing is the proof.
-    pub fn of(run: &Timeline, _prove: bool) -> Form {
+    pub(crate) fn of(run: &Timeline, _prove: bool) -> Form {
         let laws = run.world().laws();
         Form { laws, first: first_law(run), can_click_twice: can_click_twice(run) }
     }
@@ -145,7 +145,8 @@ impl Job for Form {
         );
         let chosen = self.laws.iter().find(|law| state.filled.value("law") == Some(law.name));
         let law = chosen.copied().or(self.first);
-        let start = Button { explains: None,
+        let start = Button {
+            explains: None,
             label: Text::new("Start the search", "开始搜索").say(lang).to_owned(),
             command: Command::Search(Goal::Prove),
             run: 0,
@@ -213,7 +214,7 @@ pub(super) fn is_allowed(filled: &Filled, law: Option<Law>, fault: Fault) -> boo
 }
 
 /// Returns whether the form asks for an untimed search of a law that depends on clocks.
-pub fn asks_for_nothing(filled: &Filled, run: &Timeline) -> bool {
+pub(crate) fn asks_for_nothing(filled: &Filled, run: &Timeline) -> bool {
     let law = law_of(filled, run);
     filled.value("way") == Some("asynchronous") && law.is_some_and(|law| law.rests_on_clocks)
 }

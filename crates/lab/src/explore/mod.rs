@@ -21,7 +21,7 @@ use super::filled::Filled;
 use super::runner::{Job, Working};
 use super::sheet::{Block, Button, Item, Place, Sheet, Tone};
 use form::{FaultTargets, first_law, is_allowed, law_of};
-pub use form::{Form, asks_for_nothing};
+pub(crate) use form::{Form, asks_for_nothing};
 pub(super) use random::Random;
 
 /// The search's memory limit, which is what browsers give a page without asking.
@@ -44,7 +44,7 @@ const STOP: Text = Text::new("Stop here", "停止搜索");
 /// After this many milliseconds, the sheet explains how to finish sooner.
 const LONG_MS: f64 = 20_000.0;
 
-pub struct Search {
+pub(crate) struct Search {
     /// The command that leads to the form.
     again: Command,
     judge: Judge,
@@ -90,7 +90,7 @@ fn question(bounds: Bounds, laws: &[Law]) -> Question {
 
 impl Search {
     /// Creates the search that the form describes. Returns `None` if it cannot start at the chosen step.
-    pub fn of(ask: &Ask, filled: &Filled, mut run: Timeline) -> Option<Search> {
+    pub(crate) fn of(ask: &Ask, filled: &Filled, mut run: Timeline) -> Option<Search> {
         let prove = ask.command == Command::Search(Goal::Prove);
         let law = law_of(filled, &run)?;
         let number = |name| filled.value(name).and_then(|value| value.parse::<u8>().ok());
@@ -123,7 +123,7 @@ impl Search {
     }
 
     /// Searches every law under one fault. The law that the run breaks counts as the most serious.
-    pub fn any(run: Timeline) -> Option<Search> {
+    pub(crate) fn any(run: Timeline) -> Option<Search> {
         let first = first_law(&run)?;
         let mut laws = run.world().laws().to_vec();
         laws.sort_by_key(|law| *law != first || law.is_of_the_end);
@@ -134,7 +134,7 @@ impl Search {
     }
 
     /// Creates the search for the fewest faults that win a challenge. It tries every kind of fault, from the start.
-    pub fn par(run: Timeline, law: Law) -> Option<Search> {
+    pub(crate) fn par(run: Timeline, law: Law) -> Option<Search> {
         let bounds = Fault::ALL
             .into_iter()
             .fold(Bounds::timed(MOST_PAR), |bounds, fault| bounds.with(fault, MOST_PAR));

@@ -58,7 +58,7 @@ impl<'a> CueFacts<'a> {
     }
 
     /// Lists what happened in a step.
-    pub fn of_step(&self, step: usize) -> &[String] {
+    pub(crate) fn of_step(&self, step: usize) -> &[String] {
         self.of_steps[step].get_or_init(|| {
             let Some(record) = self.run.record(step) else { return Vec::new() };
             let mut facts = facts::of_step(&record, &self.names);
@@ -109,7 +109,7 @@ impl<'a> CueFacts<'a> {
     }
 
     /// Lists the state of the step's machine before and after the step, and then that of every machine after it.
-    pub fn of_world(&self, step: usize) -> &[String] {
+    pub(crate) fn of_world(&self, step: usize) -> &[String] {
         self.of_worlds[step].get_or_init(|| {
             let (world, mut facts) = (self.world(step), Vec::new());
             if let Some(node) = self.run.index().node(step) {

@@ -319,13 +319,6 @@ impl LessonState {
         turned
     }
 
-    /// Opens the previous page, and jumps to its step. Returns `false` on the first page.
-    pub fn previous_page(&mut self) -> bool {
-        let turned = self.number() > 1 && self.turn_to(self.number() - 1);
-        self.arrive();
-        turned
-    }
-
     /// Opens page `number` (from 1, or 0 for the prologue) without jumping to its step.
     /// The page's run returns to the scripted branch, and [`LessonState::approach`] then moves it a step at a time.
     /// Returns `false` if there is no such page.

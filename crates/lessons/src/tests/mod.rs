@@ -33,13 +33,20 @@ fn forwards(lesson_state: &mut LessonState) -> Vec<(usize, Side, usize, Fingerpr
     places
 }
 
+/// Opens the previous page, and jumps to its step. Returns `false` on the first page.
+fn turn_back(lesson_state: &mut LessonState) -> bool {
+    let has_turned = lesson_state.number() > 1 && lesson_state.turn_to(lesson_state.number() - 1);
+    lesson_state.arrive();
+    has_turned
+}
+
 #[test]
 fn each_plays_to_its_end_and_back_and_to_its_end_again() {
     for mut lesson_state in lesson_states() {
         let first = forwards(&mut lesson_state);
         assert_eq!(first.len(), lesson_state.count());
         let mut back = vec![place(&lesson_state)];
-        while lesson_state.previous_page() {
+        while turn_back(&mut lesson_state) {
             assert!(lesson_state.arrived());
             back.push(place(&lesson_state));
         }
@@ -126,7 +133,7 @@ fn the_herd_says_what_it_costs() {
         let woken = sent.filter(|sent| sent.text.starts_with("WatchedEvent")).count();
         told.push((timeline.index().messages().len(), woken));
     }
-    lesson_state.previous_page();
+    turn_back(&mut lesson_state);
     let said = lesson_state.text(Lang::En).concat();
     lesson_state.next_page();
     let [herd, one_each] = [told[0], told[1]];

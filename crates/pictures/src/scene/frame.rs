@@ -288,7 +288,7 @@ impl Frame {
         }
     }
 
-    pub fn lane_top(&self, node: NodeId) -> f64 {
+    pub(crate) fn lane_top(&self, node: NodeId) -> f64 {
         self.row_top(self.row(node))
     }
 

@@ -167,7 +167,11 @@ impl Placer {
     }
 
     /// Returns the first candidate whose area is free, and reserves that area.
-    pub fn first_free(&mut self, candidates: impl IntoIterator<Item = Label>) -> Option<Label> {
+    #[cfg(test)]
+    pub(crate) fn first_free(
+        &mut self,
+        candidates: impl IntoIterator<Item = Label>,
+    ) -> Option<Label> {
         let found = candidates.into_iter().find(|label| self.is_free(&label.room))?;
         self.take(found.room);
         Some(found)

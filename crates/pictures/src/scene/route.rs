@@ -59,7 +59,7 @@ impl Route {
     }
 
     /// Returns the fraction of the route that lies left of `x`.
-    pub fn part_before(&self, x: f64) -> f64 {
+    pub(crate) fn part_before(&self, x: f64) -> f64 {
         let halves = (1..12).map(|n| 1.0 / f64::from(1 << n));
         halves.fold(0.0, |part, half| if self.at(part + half).0 <= x { part + half } else { part })
     }

@@ -32,7 +32,7 @@ impl Icon {
     pub(super) const ZNODE: Icon =
         Icon("M3 3h8v5H3zM7 8v9h5M12 17a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0");
     pub(super) const KEY: Icon = Icon("M3 16a5 5 0 1 0 10 0a5 5 0 1 0-10 0M12 12l9-9M17 7l3 3");
-    pub const DOTS: Icon = Icon("M6 12h.1M12 12h.1M18 12h.1");
+    pub(crate) const DOTS: Icon = Icon("M6 12h.1M12 12h.1M18 12h.1");
 
     #[deny(clippy::wildcard_enum_match_arm, reason = "a new machine needs its icon")]
     pub(super) fn of(machine: Machine) -> Icon {

@@ -75,7 +75,7 @@ pub static SEES: Verb = Verb {
     says: |_| Text::new("{who} shows a balance of {balance}.00", "{who}显示余额 {balance}.00"),
 };
 
-pub static PROPOSES: Verb = Verb {
+pub(crate) static PROPOSES: Verb = Verb {
     name: "proposes",
     label: Text::new("proposes", "提议"),
     numbers: &["round"],
@@ -105,7 +105,7 @@ pub static LEADS: Verb = Verb {
     says: |_| Text::new("{who} is the leader of term {term}", "{who}成为任期 {term} 的领导者"),
 };
 
-pub static STEPS_DOWN: Verb = Verb {
+pub(crate) static STEPS_DOWN: Verb = Verb {
     name: "steps-down",
     label: Text::new("steps down", "退位"),
     numbers: &["term"],
@@ -117,7 +117,7 @@ pub static STEPS_DOWN: Verb = Verb {
     },
 };
 
-pub static APPENDS: Verb = Verb {
+pub(crate) static APPENDS: Verb = Verb {
     name: "appends",
     label: Text::new("appends", "写入日志"),
     // Paxos for one value has rounds, and no log.
@@ -152,7 +152,7 @@ pub static CREDITS: Verb = Verb {
     says: |_| Text::new("{who} credits deposit {deposit}", "{who}将存款 #{deposit} 入账"),
 };
 
-pub static LEAVES_OUT: Verb = Verb {
+pub(crate) static LEAVES_OUT: Verb = Verb {
     name: "leaves-out",
     label: Text::new("leaves out", "移出"),
     numbers: &["node"],
@@ -164,7 +164,7 @@ pub static LEAVES_OUT: Verb = Verb {
     },
 };
 
-pub static ADMITS: Verb = Verb {
+pub(crate) static ADMITS: Verb = Verb {
     name: "admits",
     label: Text::new("admits", "接纳"),
     numbers: &["node"],
@@ -183,7 +183,7 @@ pub static TAKES_OVER: Verb = Verb {
     },
 };
 
-pub static REDOES: Verb = Verb {
+pub(crate) static REDOES: Verb = Verb {
     name: "redoes",
     label: Text::new("redoes", "重做"),
     numbers: &["deposit"],
@@ -204,7 +204,7 @@ pub static CHECKPOINTS: Verb = Verb {
     },
 };
 
-pub static COMPACTS: Verb = Verb {
+pub(crate) static COMPACTS: Verb = Verb {
     name: "compacts",
     label: Text::new("snapshot", "快照"),
     numbers: &["entry"],

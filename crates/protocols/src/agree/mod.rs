@@ -10,26 +10,26 @@
 mod call;
 #[cfg(test)]
 mod card_tests;
-pub mod chain;
+pub(crate) mod chain;
 mod deposits;
 mod dialects;
 pub mod event;
 mod items;
 mod laws;
-pub mod multi_paxos;
+pub(crate) mod multi_paxos;
 pub mod one_entry;
-pub mod paxos;
-pub mod phone;
+pub(crate) mod paxos;
+pub(crate) mod phone;
 pub(super) mod playground;
-pub mod propose_accept;
+pub(crate) mod propose_accept;
 pub mod raft;
 mod remedies;
 mod shared_gateway;
 mod trials;
-pub mod wal;
+pub(crate) mod wal;
 pub mod wire;
 mod words;
-pub mod zab;
+pub(crate) mod zab;
 
 use faultline_kernel::text::Text;
 use faultline_kernel::{Delivery, Link, NodeId, Span};
@@ -156,7 +156,7 @@ pub fn open<A: Actor>(
 
 /// Builds a simulation like [`open()`], with a `helper` server after the replicas, and commands for
 /// their `administration`.
-pub fn open_with<A: Actor>(
+pub(crate) fn open_with<A: Actor>(
     settings: &Settings,
     between_replicas: Link,
     replica: impl Fn() -> A,

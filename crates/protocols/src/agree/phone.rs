@@ -20,13 +20,13 @@ const MOST_ASKS: u8 = 12;
 const MOST_PLANNED: u8 = 6;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Phone {
+pub(crate) struct Phone {
     pub(super) workload: Workload,
 }
 
 /// The phone's state on disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Screen {
+pub(crate) struct Screen {
     /// The largest balance of which it has heard.
     known: Cents,
     /// The number of reads begun so far, which also identifies the latest read.
@@ -45,7 +45,7 @@ struct Waits {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct AskAgain;
+pub(crate) struct AskAgain;
 
 type Context<'a, 'w> = Cx<'a, 'w, Phone>;
 

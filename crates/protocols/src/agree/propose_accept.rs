@@ -20,7 +20,7 @@ use crate::weakness::{SpotFault, weakness};
 use crate::wording::{MessageWords, Phrase, Worded, says};
 use crate::{Entry, Glance, Never, Notes};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "propose-accept",
     gloss: Text::new(
@@ -44,7 +44,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("propose-accept.story")];
 
-pub const NOTES: Notes = Notes::NONE;
+pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]
 struct Replica(Workload);

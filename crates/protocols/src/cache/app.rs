@@ -32,7 +32,7 @@ pub(super) struct App {
 
 /// A request that an application server handles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Job {
+pub(crate) enum Job {
     /// A request to show the balance to this reader.
     Show(u8),
     Pay(PaymentId),

@@ -126,7 +126,7 @@ pub static DECLINES: Verb = Verb {
     },
 };
 
-pub static ACCEPTS: Verb = Verb {
+pub(crate) static ACCEPTS: Verb = Verb {
     name: "accepts",
     label: Text::new("accepts", "先行受理"),
     numbers: &["payment"],
@@ -138,7 +138,7 @@ pub static ACCEPTS: Verb = Verb {
     },
 };
 
-pub static STORES: Verb = Verb {
+pub(crate) static STORES: Verb = Verb {
     name: "stores",
     label: Text::new("stores", "写入缓存"),
     numbers: &["balance"],
@@ -183,7 +183,7 @@ pub static JOINS: Verb = Verb {
     says: |_| Text::new("{who} joins the other cache nodes", "{who}加入缓存集群"),
 };
 
-pub static LEAVES: Verb = Verb {
+pub(crate) static LEAVES: Verb = Verb {
     name: "leaves",
     label: Text::new("leaves", "退出"),
     numbers: &[],

@@ -79,7 +79,7 @@ impl Law {
         },
     };
 
-    pub const EVERY_PAYMENT_IS_SETTLED: Law = Law {
+    pub(crate) const EVERY_PAYMENT_IS_SETTLED: Law = Law {
         name: "every_payment_is_settled",
         title: Text::new("Every payment is settled", "每笔付款都有结果"),
         sentence: Text::new("In the end the customer has an answer.", "最终，用户得到结果。"),

@@ -8,22 +8,22 @@
 //! Only alice pays, and nobody pays money into her account. An application server has a time-out for the cache, but
 //! none for the database, as is usual with its drivers.
 
-pub mod app;
-pub mod aside;
+pub(crate) mod app;
+pub(crate) mod aside;
 mod bank;
 mod caching;
 #[cfg(test)]
 mod card_tests;
 pub mod event;
 mod laws;
-pub mod lease;
+pub(crate) mod lease;
 pub mod memcached;
-pub mod nodes;
+pub(crate) mod nodes;
 pub(super) mod playground;
-pub mod through;
+pub(crate) mod through;
 mod trials;
 mod waste;
-pub mod wire;
+pub(crate) mod wire;
 mod words;
 
 pub use words::EXPTIME;
@@ -48,7 +48,8 @@ use caching::Habits;
 pub use caching::{Caching, Found};
 pub use laws::LAWS;
 use wire::Change;
-pub use words::{ON_RETRY, ORDER, WORKLOAD};
+pub(crate) use words::ON_RETRY;
+pub use words::{ORDER, WORKLOAD};
 
 protocols! {
     aside = ("cached-decision", "Deciding on a cached balance", "按缓存余额放行"),
@@ -102,7 +103,7 @@ fn outcome(payment: &Payment) -> Outcome {
     Outcome { text, is_bad }
 }
 
-pub const PRICE: Cents = Cents::whole(80);
+pub(crate) const PRICE: Cents = Cents::whole(80);
 
 const APPS: u8 = 2;
 

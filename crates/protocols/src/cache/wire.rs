@@ -28,7 +28,7 @@ pub(super) static ERRAND: Errand = Errand {
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Customer {
+pub(crate) enum Customer {
     Pay(PaymentId),
     Paid(PaymentId),
     Declined(PaymentId),
@@ -37,11 +37,11 @@ pub enum Customer {
 /// A request to the cache or to the database, or its reply. On a real connection the replies come in the order of the
 /// requests; here they name what they are for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct For<T>(pub Job, pub T);
+pub(crate) struct For<T>(pub Job, pub T);
 
 /// A transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Query {
+pub(crate) enum Query {
     /// A read of this owner's balance.
     Balance(&'static str),
     /// A debit. The payment's id is a unique key, so no payment is debited twice.
@@ -53,7 +53,7 @@ pub enum Query {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Answer {
+pub(crate) enum Answer {
     Balance(Cents),
     /// A committed debit, with the new balance.
     Debited(Cents),
@@ -66,7 +66,7 @@ pub enum Answer {
 /// A change of membership: the last cache node joins or leaves. That node gets it as a command, and forwards it to the
 /// application servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Change {
+pub(crate) enum Change {
     Joins,
     Leaves,
 }

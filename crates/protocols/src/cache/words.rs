@@ -116,7 +116,7 @@ pub const ORDER: Switch = Switch {
     ],
 };
 
-pub const ON_RETRY: Switch = Switch {
+pub(crate) const ON_RETRY: Switch = Switch {
     name: "on-retry",
     title: Text::new("Repeated payment", "重复的付款请求"),
     gloss: Text::new(

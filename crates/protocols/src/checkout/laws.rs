@@ -33,7 +33,7 @@ impl Law {
         facts: |score, _| each(score, |it| Fact::new(it.id, parcels(it), parcels(it) > 1)),
     };
 
-    pub const ONLY_A_PAID_ORDER_IS_SHIPPED: Law = Law {
+    pub(crate) const ONLY_A_PAID_ORDER_IS_SHIPPED: Law = Law {
         name: "only_a_paid_order_is_shipped",
         title: Text::new("Only a paid order is shipped", "只给已支付的订单发货"),
         sentence: Text::new(
@@ -67,7 +67,7 @@ impl Law {
         },
     };
 
-    pub const A_PURCHASE_IS_PAID_ONCE: Law = Law {
+    pub(crate) const A_PURCHASE_IS_PAID_ONCE: Law = Law {
         name: "a_purchase_is_paid_once",
         title: Text::new("A purchase is paid once", "一次购买只付一次款"),
         sentence: Text::new(

@@ -20,16 +20,16 @@ use crate::{Glance, Row};
 const PATIENCE: Span = Span::s(10);
 
 #[derive(Clone, Copy, Debug)]
-pub struct Auditor {
+pub(crate) struct Auditor {
     pub workload: Workload,
 }
 
 /// The command that starts an audit.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Begin;
+pub(crate) struct Begin;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Report {
+pub(crate) enum Report {
     NotBegun,
     Begun,
     /// All balances are read, but some bank may have lost its lock.
@@ -38,7 +38,7 @@ pub enum Report {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct GiveUp;
+pub(crate) struct GiveUp;
 
 impl Dated for Begin {}
 impl Dated for Report {}

@@ -19,7 +19,7 @@ use crate::settings::Knobs;
 use crate::weakness::{Remedy, SpotFault, weakness};
 use crate::{Entry, Never, Notes};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "debit-credit",
     gloss: Text::new(
@@ -56,7 +56,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("debit-credit.story")];
 
-pub const NOTES: Notes = Notes::NONE;
+pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]
 struct Service {

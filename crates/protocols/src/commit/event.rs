@@ -147,7 +147,7 @@ pub static PROMISES: Verb = Verb {
     },
 };
 
-pub static RESERVES: Verb = Verb {
+pub(crate) static RESERVES: Verb = Verb {
     name: "reserves",
     label: Text::new("reserves", "冻结"),
     numbers: &["transfer"],
@@ -190,7 +190,7 @@ pub static PUBLISHES: Verb = Verb {
     },
 };
 
-pub static PRE_COMMITS: Verb = Verb {
+pub(crate) static PRE_COMMITS: Verb = Verb {
     name: "pre-commits",
     label: Text::new("pre-commits", "预提交"),
     numbers: &["transfer"],
@@ -303,7 +303,7 @@ pub static DECIDES_ALONE: Verb = Verb {
     },
 };
 
-pub static CONTRADICTS: Verb = Verb {
+pub(crate) static CONTRADICTS: Verb = Verb {
     name: "contradicts",
     label: Text::new("decisions differ", "决定冲突"),
     numbers: &["transfer"],
@@ -315,7 +315,7 @@ pub static CONTRADICTS: Verb = Verb {
     },
 };
 
-pub static TOTALS: Verb = Verb {
+pub(crate) static TOTALS: Verb = Verb {
     name: "totals",
     label: Text::new("totals", "汇总"),
     numbers: &["total"],

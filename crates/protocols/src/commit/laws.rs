@@ -108,7 +108,7 @@ impl Law {
         },
     };
 
-    pub const AN_ACKNOWLEDGED_TRANSFER_SURVIVES: Law = Law {
+    pub(crate) const AN_ACKNOWLEDGED_TRANSFER_SURVIVES: Law = Law {
         name: "an_acknowledged_transfer_survives",
         title: Text::new("An acknowledged transfer survives", "已确认的转账不会丢失"),
         sentence: Text::new(

@@ -17,7 +17,7 @@ use crate::{Glance, Never, Row};
 
 /// An idempotency key, which ensures that a repeated request is booked only once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Key {
+pub(crate) struct Key {
     pub transfer: PaymentId,
     /// The number of the attempt at the transfer.
     pub attempt: u8,
@@ -26,7 +26,7 @@ pub struct Key {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Request {
+pub(crate) enum Request {
     /// Asks whether the balance allows this change now. The answer reserves nothing.
     Verify(Key, Cents),
     Verified(Key, bool),
@@ -98,12 +98,12 @@ impl Worded for Request {
     }
 }
 
-pub const BOOKING: Text = Text::new("booking {}", "记账 {}");
+pub(crate) const BOOKING: Text = Text::new("booking {}", "记账 {}");
 /// An amount, and the key that it was booked with.
-pub const KEYED: Text = Text::new("{}, key {}", "{}，幂等键 {}");
+pub(crate) const KEYED: Text = Text::new("{}, key {}", "{}，幂等键 {}");
 
 #[derive(Clone, Debug)]
-pub struct LocalBank {
+pub(crate) struct LocalBank {
     pub customer: Account,
     /// Whether the customer immediately spends any money received.
     pub spends: bool,
@@ -112,7 +112,7 @@ pub struct LocalBank {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Ledger {
+pub(crate) struct Ledger {
     pub balance: Cents,
     /// The total that the customer has spent.
     spent: Cents,
@@ -191,7 +191,7 @@ impl LocalBank {
 
     /// Books `amount` at most once for `key`, and returns whether it is booked. Only a compensation may overdraw the
     /// account, unless `overdraws` is set.
-    pub fn book<A: Actor>(
+    pub(crate) fn book<A: Actor>(
         &self,
         ledger: &mut Ledger,
         key: Key,
@@ -219,11 +219,11 @@ impl LocalBank {
 }
 
 impl Ledger {
-    pub fn new(customer: &Account) -> Ledger {
+    pub(crate) fn new(customer: &Account) -> Ledger {
         Ledger { balance: customer.balance, spent: Cents(0), bookings: Vec::new() }
     }
 
-    pub fn rows(&self, customer: &Account) -> Vec<Row> {
+    pub(crate) fn rows(&self, customer: &Account) -> Vec<Row> {
         let balance = Row::account(customer.owner, self.balance);
         let booking = |(n, (key, amount)): (usize, &(Key, Cents))| {
             Row::nth(BOOKING, n, KEYED.with([amount.into(), key.into()]))
@@ -231,7 +231,7 @@ impl Ledger {
         std::iter::once(balance).chain((1..).zip(&self.bookings).map(booking)).collect()
     }
 
-    pub fn report(&self, at: NodeId, customer: &Account, score: &mut Score) {
+    pub(crate) fn report(&self, at: NodeId, customer: &Account, score: &mut Score) {
         let Ledger { balance, spent, bookings } = self;
         score.books.accounts.push(Account { balance: *balance, ..*customer });
         score.books.opening.0 += customer.balance.0 - spent.0;
@@ -243,7 +243,7 @@ impl Ledger {
         }
     }
 
-    pub fn knows(&self, key: Key) -> bool {
+    pub(crate) fn knows(&self, key: Key) -> bool {
         self.bookings.iter().any(|(it, _)| *it == key)
     }
 
@@ -273,7 +273,12 @@ impl Ledger {
 }
 
 /// Answers the auditor without taking a lock, so the balance may change before the audit ends.
-pub fn on_audit<A: Actor>(from: NodeId, message: &Message, balance: Cents, cx: &mut Cx<'_, '_, A>) {
+pub(crate) fn on_audit<A: Actor>(
+    from: NodeId,
+    message: &Message,
+    balance: Cents,
+    cx: &mut Cx<'_, '_, A>,
+) {
     match message.get() {
         Some(Audit::Read) => cx.send(from, Audit::Balance(balance)),
         Some(Audit::Done) => cx.send(from, Audit::Kept(true)),

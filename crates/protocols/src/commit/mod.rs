@@ -12,32 +12,32 @@
 //! Each bank has one customer, so every bank has a part in every transfer. Which way the money goes then matters only
 //! where rows are locked one after the other, as in Percolator. The other protocols have no setting for it.
 
-pub mod audit;
+pub(crate) mod audit;
 mod call;
-pub mod card;
+pub(crate) mod card;
 #[cfg(test)]
 pub(super) mod card_tests;
 pub mod database;
-pub mod debit_credit;
+pub(crate) mod debit_credit;
 mod dialect;
 pub mod event;
 mod items;
 mod laws;
-pub mod local;
+pub(crate) mod local;
 mod message;
-pub mod outbox;
-pub mod paxos_commit;
-pub mod percolator;
+pub(crate) mod outbox;
+pub(crate) mod paxos_commit;
+pub(crate) mod percolator;
 pub(super) mod playground;
 mod python;
 mod remedies;
-pub mod saga;
-pub mod seata_at;
-pub mod tcc;
-pub mod three_phase;
+pub(crate) mod saga;
+pub(crate) mod seata_at;
+pub(crate) mod tcc;
+pub(crate) mod three_phase;
 mod trials;
-pub mod two_phase;
-pub mod verify_update;
+pub(crate) mod two_phase;
+pub(crate) mod verify_update;
 pub mod wire;
 mod words;
 mod xa;
@@ -226,7 +226,7 @@ impl Workload {
     }
 
     /// Returns the service that runs the transfer.
-    pub fn service_of(self, transfer: PaymentId) -> NodeId {
+    pub(crate) fn service_of(self, transfer: PaymentId) -> NodeId {
         let has_its_own = transfer == SECOND && self.services > 1;
         if has_its_own { NodeId(FIRST_BANK + self.banks + 1) } else { SERVICE }
     }
@@ -243,11 +243,11 @@ impl Workload {
     }
 
     /// Tells whether the balance at `bank` counts towards what the payer can spend.
-    pub fn spends_from(self, transfer: PaymentId, bank: NodeId) -> bool {
+    pub(crate) fn spends_from(self, transfer: PaymentId, bank: NodeId) -> bool {
         bank == self.payer(transfer) || self.shares_limit(bank)
     }
 
-    pub fn shares_limit(self, bank: NodeId) -> bool {
+    pub(crate) fn shares_limit(self, bank: NodeId) -> bool {
         self.payers == Payers::SharedLimit && bank.0 < FIRST_BANK + 2
     }
 

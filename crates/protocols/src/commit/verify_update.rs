@@ -20,7 +20,7 @@ use crate::settings::Knobs;
 use crate::weakness::{Remedy, SpotFault, weakness};
 use crate::{Entry, Never, Notes};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "verify-update",
     gloss: Text::new(
@@ -50,7 +50,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("verify-update.story")];
 
-pub const NOTES: Notes = Notes::NONE;
+pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]
 struct Service {

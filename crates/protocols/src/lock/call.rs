@@ -12,14 +12,14 @@ static LOCK: Object = Object {
 static BANK: Object =
     Object { title: Text::new("The bank", "对银行的操作"), like: &[Like::Register] };
 
-pub static ACQUIRE: Call = Call {
+pub(crate) static ACQUIRE: Call = Call {
     on: &LOCK,
     does: Effect::Acquire,
     says: Text::new("acquires the lock", "申请锁"),
     answers: &[Text::new("token {value}", "令牌 {value}")],
 };
 
-pub static RELEASE: Call = Call {
+pub(crate) static RELEASE: Call = Call {
     on: &LOCK,
     does: Effect::Release,
     says: Text::new("releases the lock", "释放锁"),
@@ -27,7 +27,7 @@ pub static RELEASE: Call = Call {
 };
 
 /// The expiry of a lease. The server performs this operation by itself, without a request.
-pub static EXPIRE: Call = Call {
+pub(crate) static EXPIRE: Call = Call {
     on: &LOCK,
     does: Effect::Expire,
     says: Text::new(
@@ -37,14 +37,14 @@ pub static EXPIRE: Call = Call {
     answers: &[],
 };
 
-pub static READ: Call = Call {
+pub(crate) static READ: Call = Call {
     on: &BANK,
     does: Effect::Read,
     says: Text::new("reads whether the order is paid", "查询订单是否已支付"),
     answers: &[Text::new("unpaid", "未支付"), Text::new("paid", "已支付")],
 };
 
-pub static CHARGE: Call = Call {
+pub(crate) static CHARGE: Call = Call {
     on: &BANK,
     does: Effect::Write,
     says: Text::new("charges the order", "对订单扣款"),

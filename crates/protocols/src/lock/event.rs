@@ -75,7 +75,7 @@ pub static RELEASES: Verb = Verb {
     says: |_| Text::new("{who} releases the lock", "{who}释放了锁"),
 };
 
-pub static OUTLIVES: Verb = Verb {
+pub(crate) static OUTLIVES: Verb = Verb {
     name: "outlives",
     label: Text::new("lease ran out", "租约已过"),
     numbers: &["order"],
@@ -87,14 +87,14 @@ pub static OUTLIVES: Verb = Verb {
     },
 };
 
-pub static RENEWS: Verb = Verb {
+pub(crate) static RENEWS: Verb = Verb {
     name: "renews",
     label: Text::new("renews", "续期"),
     numbers: &["order"],
     says: |_| Text::new("{who} has renewed its lease", "{who}续期成功"),
 };
 
-pub static LOSES: Verb = Verb {
+pub(crate) static LOSES: Verb = Verb {
     name: "loses",
     label: Text::new("loses", "失去锁"),
     numbers: &["order"],
@@ -113,14 +113,14 @@ pub static KEEPS: Verb = Verb {
     },
 };
 
-pub static SUSPECTS: Verb = Verb {
+pub(crate) static SUSPECTS: Verb = Verb {
     name: "suspects",
     label: Text::new("lock looks stale", "认为锁失效"),
     numbers: &["order"],
     says: |_| Text::new("{who} considers the lock abandoned", "{who}认为锁已失效"),
 };
 
-pub static ABANDONS: Verb = Verb {
+pub(crate) static ABANDONS: Verb = Verb {
     name: "abandons",
     label: Text::new("abandons", "放弃"),
     numbers: &["order"],
@@ -243,7 +243,7 @@ pub static CALLS_BANK: Verb = Verb {
     says: |_| Text::new("{who} calls the bank in line {line}", "{who}在第 {line} 行调用银行"),
 };
 
-pub static SLEEPS: Verb = Verb {
+pub(crate) static SLEEPS: Verb = Verb {
     name: "sleeps",
     label: Text::new("sleeps", "休眠"),
     numbers: &["line"],

@@ -72,10 +72,10 @@ impl Ledger {
         &self.charges
     }
 
-    pub fn newest_fence(&self, order: PaymentId) -> Option<Fence> {
+    pub(crate) fn newest_fence(&self, order: PaymentId) -> Option<Fence> {
         self.newest.get(&order).copied()
     }
-    pub fn times_charged(&self, order: PaymentId) -> u32 {
+    pub(crate) fn times_charged(&self, order: PaymentId) -> u32 {
         self.charges.iter().filter(|charge| charge.order == order).count() as u32
     }
     pub fn read(&mut self, order: PaymentId, fence: Option<Fence>) -> Answer {

@@ -11,36 +11,36 @@
 //! crashes, as random identifiers would.
 
 mod bank;
-pub mod call;
+pub(crate) mod call;
 mod cards;
-pub mod client;
-pub mod deadlock;
-pub mod etcd;
+pub(crate) mod client;
+pub(crate) mod deadlock;
+pub(crate) mod etcd;
 pub mod event;
-pub mod file;
+pub(crate) mod file;
 mod labels;
 mod laws;
 pub mod ledger;
-pub mod none;
+pub(crate) mod none;
 pub mod peers;
 pub(super) mod playground;
-pub mod python;
+pub(crate) mod python;
 mod record;
-pub mod redis;
-pub mod redis_failover;
-pub mod redis_server;
-pub mod redisson;
-pub mod redlock;
+pub(crate) mod redis;
+pub(crate) mod redis_failover;
+pub(crate) mod redis_server;
+pub(crate) mod redisson;
+pub(crate) mod redlock;
 mod remedies;
 mod scheduled;
-pub mod sql;
+pub(crate) mod sql;
 mod timers;
 mod trials;
-pub mod wire;
+pub(crate) mod wire;
 mod words;
-pub mod worker;
+pub(crate) mod worker;
 pub mod workload;
-pub mod zookeeper;
+pub(crate) mod zookeeper;
 
 use std::sync::Arc;
 
@@ -59,10 +59,8 @@ pub use client::{Cx, IGNORED, Job, JobId, Lock, Progress, released};
 pub use laws::LAWS;
 use wire::ERRAND;
 use worker::Worker;
-pub use workload::{
-    FENCING, KEY, LEASE, REPLY_TIMEOUT, WATCHDOG, WORKLOAD, Workload, longest_hold, third_of,
-    with_workload,
-};
+pub use workload::{FENCING, KEY, LEASE, WATCHDOG, WORKLOAD, Workload, with_workload};
+pub(crate) use workload::{REPLY_TIMEOUT, longest_hold, third_of};
 
 protocols! {
     none = ("none", "No lock", "不加锁");

@@ -16,7 +16,7 @@ use crate::settings::Knobs;
 use crate::weakness::{Remedy, SpotFault, weakness};
 use crate::{Arena, Entry, Never, Notes};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "none",
     gloss: Text::new(
@@ -29,7 +29,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open: |settings| open(settings, NoLock, []),
 }];
 
-pub const NOTES: Notes = Notes::NONE;
+pub(crate) const NOTES: Notes = Notes::NONE;
 
 /// A variant of the arena whose texts do not mention a lock.
 pub(super) static ARENA: Arena = Arena {

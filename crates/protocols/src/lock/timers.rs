@@ -5,7 +5,7 @@ use faultline_kernel::text::Text;
 use crate::wording::{Timed, TimerWords, reply_timeout};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// Fires when a request gets no reply in time.
     ReplyTimeout,
     /// Fires when it is time to renew the lease.

@@ -28,7 +28,7 @@ pub(super) static ERRAND: Errand = Errand {
 
 /// A request over HTTP.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Request {
+pub(crate) enum Request {
     /// The gateway asks a worker to pay the order.
     Pay(PaymentId),
     /// A worker tells the gateway that the order is paid.
@@ -41,7 +41,7 @@ pub enum Request {
 
 /// The bank's answer to a worker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Reply {
+pub(crate) struct Reply {
     pub job: JobId,
     pub answer: Answer,
 }

@@ -7,7 +7,7 @@
 //! because it would be lost when a script is printed and parsed again.
 
 pub(crate) mod answers;
-pub mod call;
+pub(crate) mod call;
 mod coverage;
 mod display;
 pub(crate) mod gap;

@@ -14,34 +14,34 @@ const CUSTOMERS: [&str; 9] =
 
 /// The number of times each top-up was credited.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Accounts(pub Vec<u8>);
+pub(crate) struct Accounts(pub Vec<u8>);
 
 impl Dated for Accounts {}
 
 /// Returns the customer whose account a top-up is for.
-pub fn owner(top_up: PaymentId) -> &'static str {
+pub(crate) fn owner(top_up: PaymentId) -> &'static str {
     CUSTOMERS[top_up.0 as usize - 1]
 }
 
 impl Accounts {
-    pub fn new(workload: Workload) -> Accounts {
+    pub(crate) fn new(workload: Workload) -> Accounts {
         Accounts(workload.top_ups().map(|_| 0).collect())
     }
 
     /// Credits a top-up, unless the request has a key and the top-up is credited already. Returns whether it did.
-    pub fn credit(&mut self, top_up: PaymentId, keyed: bool) -> bool {
+    pub(crate) fn credit(&mut self, top_up: PaymentId, keyed: bool) -> bool {
         // Mistake: with `keyed` false, a retry or a redelivered task looks like a new top-up, and is credited again.
         let times = self.0.get_mut(top_up.0 as usize - 1).filter(|times| !keyed || **times == 0);
         times.map(|times| *times = times.saturating_add(1)).is_some()
     }
 
     /// Lists the top-ups that were credited since the state `before`.
-    pub fn credited_since(&self, before: &Accounts) -> impl Iterator<Item = PaymentId> {
+    pub(crate) fn credited_since(&self, before: &Accounts) -> impl Iterator<Item = PaymentId> {
         let more = (1..).zip(self.0.iter().zip(&before.0)).filter(|(_, (now, then))| now > then);
         more.map(|(id, _)| PaymentId(id))
     }
 
-    pub fn rows(&self) -> Vec<Row> {
+    pub(crate) fn rows(&self) -> Vec<Row> {
         let balance = |(owner, times): (_, &u8)| Row::account(owner, held(*times));
         CUSTOMERS.into_iter().zip(&self.0).map(balance).collect()
     }
@@ -66,7 +66,7 @@ impl Accounts {
 
     /// Reports the balances and bookings. Cards have paid for each top-up once, so a surplus or a deficit on the
     /// clearing account at the end reveals a mistake.
-    pub fn report(&self, at: NodeId, score: &mut Score) {
+    pub(crate) fn report(&self, at: NodeId, score: &mut Score) {
         let paid = Cents(AMOUNT.0 * self.0.len() as i64);
         let books = &mut score.books;
         books.opening = paid;
@@ -91,7 +91,7 @@ fn held(times: u8) -> Cents {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Bank {
+pub(crate) struct Bank {
     pub workload: Workload,
 }
 

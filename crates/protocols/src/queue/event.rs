@@ -16,14 +16,14 @@ pub static SUBMITS: Verb = Verb {
     },
 };
 
-pub static QUEUES: Verb = Verb {
+pub(crate) static QUEUES: Verb = Verb {
     name: "queues",
     label: Text::new("queued", "已入队"),
     numbers: &[],
     says: |_| Text::new("{who} learns that the queue has all of them", "{who}得知所有任务都已入队"),
 };
 
-pub static TAKES: Verb = Verb {
+pub(crate) static TAKES: Verb = Verb {
     name: "takes",
     label: Text::new("takes", "取得任务"),
     numbers: &["top-up"],
@@ -49,7 +49,7 @@ pub static RECOGNISES: Verb = Verb {
     },
 };
 
-pub static FINISHES: Verb = Verb {
+pub(crate) static FINISHES: Verb = Verb {
     name: "finishes",
     label: Text::new("finishes", "完成"),
     numbers: &["top-up"],
@@ -80,7 +80,7 @@ pub static GIVES_UP: Verb = Verb {
     },
 };
 
-pub static SPARES: Verb = Verb {
+pub(crate) static SPARES: Verb = Verb {
     name: "spares",
     label: Text::new("gives away", "让出"),
     numbers: &["top-up", "node"],

@@ -7,23 +7,23 @@
 //! # What is not modelled
 //! All top-ups come at once and are worth the same. No top-up is ever refused.
 
-pub mod bank;
+pub(crate) mod bank;
 mod batch;
-pub mod broker;
-pub mod bullmq;
+pub(crate) mod broker;
+pub(crate) mod bullmq;
 mod cards;
-pub mod claims;
+pub(crate) mod claims;
 pub mod event;
-pub mod jobs;
+pub(crate) mod jobs;
 mod kafka;
 mod keepalive;
 mod laws;
 pub(super) mod playground;
-pub mod polling;
-pub mod redis;
+pub(crate) mod polling;
+pub(crate) mod redis;
 mod short;
 mod trials;
-pub mod wire;
+pub(crate) mod wire;
 mod words;
 pub mod worker;
 
@@ -115,7 +115,7 @@ impl Workload {
         }
     }
 
-    pub fn top_ups(self) -> impl Iterator<Item = PaymentId> + Clone {
+    pub(crate) fn top_ups(self) -> impl Iterator<Item = PaymentId> + Clone {
         (1..=self.top_ups).map(PaymentId)
     }
 

@@ -6,7 +6,7 @@ use faultline_kernel::text::Text;
 use crate::wording::{Timed, TimerWords, reply_timeout};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Wait {
+pub(crate) enum Wait {
     Poll,
     Answer,
 }
@@ -25,20 +25,20 @@ impl Timed for Wait {
 }
 
 /// How long a worker waits for an answer.
-pub const PATIENCE: Span = Span::s(10);
+pub(crate) const PATIENCE: Span = Span::s(10);
 
 /// The wait before a worker's first poll, and the shortest back-off.
-pub const POLL: Span = Span::s(1);
+pub(crate) const POLL: Span = Span::s(1);
 
 /// The number of polls in a row that found no job. It stops growing at the longest back-off.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Misses(u8);
+pub(crate) struct Misses(u8);
 
 impl Misses {
     const MOST: u8 = 4;
 
     /// Counts one more miss. Returns the new count and the back-off, which doubles each time up to 16 s.
-    pub fn miss(self) -> (Misses, Span) {
+    pub(crate) fn miss(self) -> (Misses, Span) {
         (Misses((self.0 + 1).min(Misses::MOST)), Span::us(POLL.as_us() << self.0))
     }
 }

@@ -7,7 +7,7 @@ use crate::ledger::PaymentId;
 use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Credit {
+pub(crate) enum Credit {
     /// A request to add a top-up to its customer's account.
     Post {
         top_up: PaymentId,

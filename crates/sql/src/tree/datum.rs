@@ -26,7 +26,7 @@ impl Decimal {
     }
 
     /// Changes the number of decimal places. Halves round away from zero, as in both servers.
-    pub fn rescaled(self, scale: u8) -> Option<Decimal> {
+    pub(crate) fn rescaled(self, scale: u8) -> Option<Decimal> {
         let factor = 10_i128.checked_pow(scale.abs_diff(self.scale).into())?;
         let units = if scale >= self.scale {
             self.units.checked_mul(factor)?

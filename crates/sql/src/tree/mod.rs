@@ -43,7 +43,7 @@ pub const MAX_ROWS: usize = 100;
 /// The most `-- run:` lines.
 pub const MAX_CALLS: usize = 4;
 /// The deepest nesting of parentheses, and of `IF`s.
-pub const MAX_NESTING: usize = 10;
+pub(crate) const MAX_NESTING: usize = 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Engine {

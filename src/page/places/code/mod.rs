@@ -4,7 +4,7 @@
 
 mod answer;
 mod examples;
-pub mod own;
+pub(crate) mod own;
 pub(crate) mod run_lesson;
 pub(crate) mod saved;
 #[cfg(test)]

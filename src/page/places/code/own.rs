@@ -1,9 +1,9 @@
-//! Checks that the user's Python worker or SQL can run, and finds the lines that ran.
+//! Checks that the user's Python worker or SQL can run.
 
 use faultline_engine::Timeline;
 use faultline_engine::judge::cannot_tell;
 use faultline_engine::own_code::grid::{all_at_once, is_foreign, refusals};
-pub use faultline_engine::own_code::program::line_of;
+pub(crate) use faultline_engine::own_code::program::line_of;
 use faultline_engine::own_code::program::{
     self, Failure, Raised, failure_in, script_of_sql, script_that_fits, script_with,
 };
@@ -24,10 +24,6 @@ const FAILS: Text = Text::new(
 
 /// Runs a program without faults. Fails unless the program pays the order, because a program that
 /// never pays would pass every search.
-pub fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
-    open_python(lang, program, &[])
-}
-
 pub(super) fn open_python(lang: Lang, program: &str, settings: &[Setting]) -> Result<Run, Trouble> {
     let open = |script: &str| scripts::open(lang, script).map_err(|mut all| all.swap_remove(0));
     // The settings come from the twin of a lock.
@@ -87,21 +83,13 @@ pub(crate) fn open_sql(lang: Lang, sql: &str, settings: &[Setting]) -> Result<Ru
     Err(troubles.collect())
 }
 
-/// Returns the last line that ran up to the current step, and the name of its node.
-pub fn line_that_ran(run: &Timeline) -> Option<(u32, String)> {
-    let (line, node) = (1..=run.position())
-        .rev()
-        .find_map(|step| Some((line_of(run, step)?, run.index().node(step)?)))?;
-    Some((line, run.world().names().get(node.index())?.clone()))
-}
-
-pub fn in_line(lang: Lang, line: usize) -> String {
+pub(crate) fn in_line(lang: Lang, line: usize) -> String {
     const LINE: Text = Text::new("Line {}:", "第 {} 行：");
     fill(LINE.say(lang), &[&line.to_string()])
 }
 
 /// Returns the exception raised in the current step.
-pub fn exception(run: &Timeline) -> Option<Raised> {
+pub(crate) fn exception(run: &Timeline) -> Option<Raised> {
     program::exception(run, run.position())
 }
 
@@ -111,12 +99,15 @@ mod tests {
 
     const CHARGES: &str = "import bank\n\ndef pay(order):\n    bank.charge(order)\n";
 
+    fn open(lang: Lang, program: &str) -> Result<Run, Trouble> {
+        open_python(lang, program, &[])
+    }
+
     #[test]
     fn a_program_opens_and_its_lines_are_followed() {
-        let mut run = open(Lang::En, CHARGES).map_err(|trouble| trouble.what).unwrap();
-        assert_eq!(line_that_ran(&run.look()), Some((4, "worker-a".into())));
-        run.change(|run| run.seek(1));
-        assert_eq!(line_that_ran(&run.look()), None);
+        let run = open(Lang::En, CHARGES).map_err(|trouble| trouble.what).unwrap();
+        let run = run.look();
+        assert_eq!((1..=run.len()).rev().find_map(|step| program::line_of(&run, step)), Some(4));
     }
 
     #[test]

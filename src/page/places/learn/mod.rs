@@ -3,7 +3,7 @@
 mod challenge;
 pub(crate) mod course;
 pub(crate) mod film;
-pub mod find;
+pub(crate) mod find;
 pub(crate) mod fix;
 mod interlude;
 #[cfg(test)]

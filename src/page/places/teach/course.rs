@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use faultline_engine::link::{self, End, LinkError};
+use faultline_engine::link::{self, End};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
 use faultline_lessons::{Lesson, own, text};

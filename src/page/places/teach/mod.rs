@@ -8,7 +8,7 @@ pub(crate) mod goal;
 pub(crate) mod homework;
 pub(crate) mod judge;
 pub(crate) mod results;
-pub mod speaker;
+pub(crate) mod speaker;
 #[cfg(test)]
 mod tests;
 pub(crate) mod turning;

@@ -14,7 +14,7 @@ use crate::page::state::State;
 
 const OPENING: Text = Text::new("The opening", "开场");
 const PART: Text = Text::new("Part {} of {}", "第 {} 部分，共 {} 部分");
-pub const NOTES: Text = Text::new("Notes for the speaker", "讲师备注");
+pub(crate) const NOTES: Text = Text::new("Notes for the speaker", "讲师备注");
 const QUESTION: Text = Text::new("The question", "问题");
 pub(super) const ANSWER: Text = Text::new("The run will answer", "运行会给出的答案");
 const ANSWERED: Text = Text::new("The answer", "答案");
@@ -40,7 +40,7 @@ const NO_LESSON: Text = Text::new("No lesson is open.", "没有打开的课程�
 
 /// Returns the texts of the speaker's window: the language tag, the labels of Previous and Next,
 /// the title, and then pairs of heading and text.
-pub fn prompt(state: &State) -> Vec<String> {
+pub(crate) fn prompt(state: &State) -> Vec<String> {
     let lang = state.lang;
     let head = |title: &str| {
         [lang.tag(), PREVIOUS.say(lang), NEXT.say(lang), title].map(str::to_owned).to_vec()

@@ -37,7 +37,7 @@ use gestures::{Gestures, use_gestures};
 pub(crate) use playhead::heading;
 use shapes::px;
 pub(crate) use shapes::tone;
-pub use size::use_size;
+pub(crate) use size::use_size;
 use spoken::SpokenSteps;
 
 const TITLE: Text = Text::new("Space-time diagram of the run", "本次运行的时空图");

@@ -1,11 +1,11 @@
 //! Inspect: one drawer beside the run, with a tab for each kind of detail.
 
 pub(crate) mod history;
-pub mod node;
+pub(crate) mod node;
 pub(crate) mod ring;
-pub mod rule;
-pub mod sources;
-pub mod tokens;
+pub(crate) mod rule;
+pub(crate) mod sources;
+pub(crate) mod tokens;
 pub(crate) mod view;
 
 use faultline_engine::words::{Lang, Text};

@@ -40,7 +40,7 @@ const UNSYNCED: Text = Text::new("not on disk yet", "尚未落盘");
 const TIMERS: Text = Text::new("Timers", "定时器");
 const NO_TIMERS: Text = Text::new("none running", "没有运行中的定时器");
 
-pub struct InspectorProps {
+pub(crate) struct InspectorProps {
     pub run: Run,
     pub selected: Option<NodeId>,
     pub shelf: Shelf,
@@ -48,7 +48,7 @@ pub struct InspectorProps {
     pub act: Callback<Act>,
 }
 
-pub fn inspector(props: &InspectorProps) -> Html {
+pub(crate) fn inspector(props: &InspectorProps) -> Html {
     let run = props.run.look();
     let names = run.world().names();
     let choose = props.act.reform(|event: Event| {

@@ -26,7 +26,7 @@ const NO_RULE: Text = Text::new("No rule ran in this step.", "这一步没有执
 
 /// The state of loading a protocol's sources.
 #[derive(Clone, PartialEq)]
-pub enum Reading {
+pub(crate) enum Reading {
     /// Not requested yet. The sources are not part of the initial download.
     Unasked,
     Awaited,
@@ -36,7 +36,7 @@ pub enum Reading {
 
 /// A protocol's sources, and the callback that requests them.
 #[derive(Clone, PartialEq)]
-pub struct Shelf {
+pub(crate) struct Shelf {
     reading: Reading,
     pub(crate) ask: Callback<MouseEvent>,
 }
@@ -73,7 +73,7 @@ async fn read_all(entry: &'static Entry) -> Option<Sources> {
 }
 
 /// Draws the source of the rule that ran in the current step.
-pub fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
+pub(crate) fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
     let rule = run.record(run.position()).and_then(|record| record.rule);
     let found = match &shelf.reading {
         Reading::Done(sources) => rule.and_then(|rule| sources.find(run.setup().entry, rule)),

@@ -7,12 +7,12 @@ use super::tokens::{self, Excerpt};
 
 /// Lists the source files of a protocol and its arena, relative to the arena's folder. The protocol's files come first,
 /// so that a lookup finds the protocol's `acquire` rather than the worker's.
-pub fn files(entry: &Entry) -> impl Iterator<Item = &'static str> {
+pub(crate) fn files(entry: &Entry) -> impl Iterator<Item = &'static str> {
     entry.sources.iter().chain(entry.arena.sources).copied()
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sources {
+pub(crate) struct Sources {
     pub of: &'static str,
     /// The files' contents, in the order of [`files`].
     pub texts: Vec<String>,
@@ -20,7 +20,7 @@ pub struct Sources {
 
 /// A rule and its file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub(crate) struct Found {
     pub file: &'static str,
     pub excerpt: Excerpt,
 }
@@ -37,7 +37,7 @@ impl Sources {
     }
 
     /// Finds a rule's source. Returns `None` if there is no such rule, or if these sources belong to another protocol.
-    pub fn find(&self, entry: &Entry, rule: &str) -> Option<Found> {
+    pub(crate) fn find(&self, entry: &Entry, rule: &str) -> Option<Found> {
         if self.of != entry.id {
             return None;
         }

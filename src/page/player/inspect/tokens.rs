@@ -1,7 +1,7 @@
 //! Finds a rule in Rust source and splits source into tokens for highlighting.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     Keyword,
     /// A type, trait or variant: it begins with a capital letter.
     Type,
@@ -57,14 +57,14 @@ impl Syntax {
 
 /// A function with its comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Excerpt {
+pub(crate) struct Excerpt {
     pub line: usize,
     /// The source, without the function's indentation.
     pub text: String,
 }
 
 /// Finds a function, with the comment above it.
-pub fn function(source: &str, name: &str) -> Option<Excerpt> {
+pub(crate) fn function(source: &str, name: &str) -> Option<Excerpt> {
     let lines: Vec<&str> = source.lines().collect();
     let begins = lines.iter().position(|line| is_head(line, name))?;
     let margin = indent(lines[begins]);
@@ -98,7 +98,7 @@ fn ends(line: &str, margin: usize) -> bool {
     indent(line) == margin && (line.trim() == "}" || (line.contains("fn ") && line.ends_with('}')))
 }
 
-pub fn tokens(source: &str) -> Vec<(Kind, &str)> {
+pub(crate) fn tokens(source: &str) -> Vec<(Kind, &str)> {
     tokens_in(source, Syntax::Rust)
 }
 

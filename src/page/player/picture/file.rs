@@ -20,7 +20,7 @@ use crate::page::widgets::written;
 const WIDTH: i32 = 1280;
 const STYLE: &str = include_str!("../../../../static/diagram.css");
 
-pub fn of(timeline: Timeline, lang: Lang) -> String {
+pub(crate) fn of(timeline: Timeline, lang: Lang) -> String {
     file(&written::<TimelineView>(yew::props!(TimelineProps {
         run: Run::new(timeline),
         lang,

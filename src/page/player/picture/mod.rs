@@ -9,7 +9,7 @@ mod poster;
 mod selector;
 
 #[cfg(not(target_arch = "wasm32"))]
-pub use file::of;
+pub(crate) use file::of;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use file::{of_explanation, of_weak_spots};
 pub(crate) use poster::poster;

@@ -12,7 +12,7 @@ use crate::page::player::settings::NumberSlider;
 use crate::page::player::settings::numbers::numbers;
 use crate::page::player::view::board::BoardProps;
 use crate::page::state::{Act, Dialog, PlayAct};
-use crate::page::widgets::context::{Shell, use_act, use_lang};
+use crate::page::widgets::context::{use_act, use_lang};
 use crate::page::widgets::on_click;
 
 const HOW: Text = Text::new(

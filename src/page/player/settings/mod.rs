@@ -1,7 +1,7 @@
 //! The sliders of Settings. The page replays the run as a slider moves, and the worker computes the
 //! tracks' colours.
 
-pub mod form;
+pub(crate) mod form;
 pub(crate) mod numbers;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

@@ -4,13 +4,12 @@ use faultline_engine::own_code::grid;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text, narrate};
-use faultline_lab::Command;
 use faultline_protocols::Arena;
 use faultline_protocols::ledger::{Books, Law, Settlement};
 use faultline_protocols::playground::{Playground, REQUESTS};
 use yew::prelude::*;
 
-use super::laws::{BROKEN_AT, ask};
+use super::laws::BROKEN_AT;
 use crate::page::places::playground::cluster::Quorum;
 use crate::page::player::run::Run;
 use crate::page::player::say;

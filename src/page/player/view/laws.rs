@@ -16,7 +16,7 @@ use crate::page::widgets::on_click;
 pub(super) const BROKEN_AT: Text = Text::new("broken at step {}", "第 {} 步出错");
 pub(crate) const LAWS: Text = Text::new("Laws", "不变量");
 
-pub fn laws(props: &BoardProps) -> Html {
+pub(crate) fn laws(props: &BoardProps) -> Html {
     let run = props.run.look();
     let row = |report: LawReport| {
         row(props.lang, report.law, report.verdict, report.broken_at, &props.act)

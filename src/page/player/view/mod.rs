@@ -2,10 +2,10 @@
 
 pub mod board;
 pub(crate) mod divider;
-pub mod laws;
+pub(crate) mod laws;
 pub(crate) mod panes;
 pub(crate) mod player;
-pub mod stage;
-pub mod steps;
-pub mod transport;
+pub(crate) mod stage;
+pub(crate) mod steps;
+pub(crate) mod transport;
 pub(crate) mod untested;

@@ -48,9 +48,8 @@ fn usual_size(state: &State, (width, height): (i32, i32)) -> Option<(i32, i32)> 
     window.filter(|window| *window > width).map(|window| (window, (height - BAND).max(height / 2)))
 }
 
-
 /// Draws the timeline with the menu of what is selected, once its size is known.
-pub fn timeline_place(
+pub(crate) fn timeline_place(
     state: &State,
     act: &Callback<Act>,
     place: &NodeRef,

@@ -40,7 +40,7 @@ const CANCELS_TIMER: Text = Text::new("cancels timer", "取消定时器：");
 const LISTED: usize = 12;
 
 /// Draws the current step's caption, which screen readers announce.
-pub fn caption(props: &BoardProps) -> Html {
+pub(crate) fn caption(props: &BoardProps) -> Html {
     let run = props.run.look();
     let names = run.world().names();
     let split = partition::at(run.branch().log(), run.position(), &run.world().machines());
@@ -103,7 +103,7 @@ pub(crate) fn step_caption(props: &BoardProps, is_shown: bool) -> Html {
 
 /// The list as it was last drawn.
 #[derive(Clone)]
-pub struct List {
+pub(crate) struct List {
     element: NodeRef,
     /// The assignment of steps to rows.
     lines: Rc<RefCell<Slots>>,
@@ -122,7 +122,7 @@ pub fn use_steps(state: &State) -> List {
     list
 }
 
-pub fn steps(props: &BoardProps, list: &List) -> Html {
+pub(crate) fn steps(props: &BoardProps, list: &List) -> Html {
     let run = props.run.look();
     let here = run.position();
     // List no later steps, which may give away the answer to a question.

@@ -4,13 +4,11 @@ use faultline_engine::run::partition::gesture;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_engine::{News, Timeline};
-use faultline_lab::Command;
 use faultline_pictures::scene;
 use faultline_pictures::scene::digits::decimal;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::laws::ask;
 use crate::page::player::pace::Speed;
 use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
@@ -35,7 +33,7 @@ const ASK_WHY: Text = Text::new("Ask why (w)", "查看原因（w）");
 /// The maximum number of fault marks on the slider. More marks would only clutter it.
 const MOST_MARKS: usize = 40;
 
-pub fn transport(state: &State, act: &Callback<Act>) -> Html {
+pub(crate) fn transport(state: &State, act: &Callback<Act>) -> Html {
     let lang = state.lang;
     let run = state.run().look();
     let (here, last) = (run.position(), run.len());

@@ -21,7 +21,6 @@ use faultline_lab::rivals::faults_with_restart;
 use faultline_lessons::drafts::SetupChange;
 use faultline_lessons::mistakes::{DeclaredMistake, MistakeId};
 
-use super::why::WhyMessage;
 use crate::page::places::playground::acts::seek_result;
 use crate::page::shell::saved::SavedTimeline;
 use crate::page::state::{Act, DisplayMode, State};

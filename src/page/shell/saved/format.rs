@@ -9,9 +9,9 @@ use faultline_lab::json;
 use faultline_lessons::Bookmark;
 use serde::{Deserialize, Serialize};
 
+use super::released::version2;
 use super::run::{SavedRun, SavedTimeline};
 use super::titles::Titles;
-use super::version2;
 use crate::page::places::code::saved::SavedEditors;
 use crate::page::places::learn::Map;
 use crate::page::places::learn::course::Score;

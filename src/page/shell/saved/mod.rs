@@ -5,16 +5,14 @@
 //! old text. Sessions of version 2 are migrated.
 
 mod desks;
-pub mod fields;
 mod format;
 pub mod local_storage;
 mod merge;
-mod released;
+pub mod released;
 mod run;
 #[cfg(test)]
 mod tests;
 mod titles;
-mod version2;
 
 use std::sync::Arc;
 

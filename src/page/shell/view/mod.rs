@@ -1,22 +1,22 @@
 //! The shell's components, the start of the app, and the side effects of its messages.
 
 pub mod app;
-pub mod bar;
-pub mod dialogs;
+pub(crate) mod bar;
+pub(crate) mod dialogs;
 pub(crate) mod export;
 pub(crate) mod help;
 pub(super) mod history;
 pub(crate) mod home;
-pub mod keyboard;
-pub mod panic;
-pub mod python;
-pub mod share;
+pub(crate) mod keyboard;
+pub(crate) mod panic;
+pub(crate) mod python;
+pub(crate) mod share;
 pub(crate) mod storage_warning;
 mod store;
 pub(crate) mod texts;
-pub mod toast;
+pub(crate) mod toast;
 mod warm_up;
-pub mod worker;
+pub(crate) mod worker;
 
 use std::cell::Cell;
 

@@ -18,7 +18,7 @@ thread_local! {
 }
 
 /// Stores the shown run, so that its script can be offered after a panic.
-pub fn remember(run: &Run) {
+pub(crate) fn remember(run: &Run) {
     LAST.with(|last| {
         if let Ok(mut last) = last.try_borrow_mut() {
             *last = Some(run.clone());
@@ -26,7 +26,7 @@ pub fn remember(run: &Run) {
     });
 }
 
-pub fn install() {
+pub(crate) fn install() {
     // `std`'s hook would be replaced by Yew's, which only logs.
     yew::set_custom_panic_hook(Box::new(show));
 }

@@ -8,18 +8,13 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use super::history;
-pub(crate) use crate::interpreters::sql_markers;
 pub(crate) use crate::interpreters::connect;
+pub(crate) use crate::interpreters::sql_markers;
 use crate::page::shell::saved::local_storage;
 use crate::page::state::Act;
 use crate::page::state::notice::Notice;
 use crate::page::widgets::browser::run_script;
 use crate::page::widgets::busy::{Activity, Busy};
-
-/// Loads the Python interpreter, and calls `then` with whether loading succeeded.
-pub fn load(then: Callback<bool>) {
-    load_language(Language::Python, then);
-}
 
 pub(super) fn load_language(language: Language, then: Callback<bool>) {
     let [name, failed] = match language {

@@ -24,7 +24,7 @@ use crate::page::questions::why::share::COPY_REPORT;
 use crate::page::shell::route::Route;
 use crate::page::shell::scripts;
 use crate::page::widgets::browser;
-use crate::page::widgets::context::{Shell, use_lang};
+use crate::page::widgets::context::use_lang;
 use crate::page::widgets::prose::prose;
 
 const PART: Text = Text::new("Link to this part of the lesson", "课程当前这一屏的链接");

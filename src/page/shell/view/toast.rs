@@ -41,7 +41,12 @@ fn look(notice: &Notice) -> (&'static str, Html) {
 }
 
 /// Draws the current notice. The container is always in the page, so that screen readers announce new notices.
-pub fn toast(notice: &Option<Notice>, names: &[String], lang: Lang, act: &Callback<Act>) -> Html {
+pub(crate) fn toast(
+    notice: &Option<Notice>,
+    names: &[String],
+    lang: Lang,
+    act: &Callback<Act>,
+) -> Html {
     html! {
         <div class="toasts" role="status" aria-live="polite">
             if let Some((notice, (class, sign))) = notice.as_ref().map(|notice| (notice, look(notice))) {

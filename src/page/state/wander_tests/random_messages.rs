@@ -34,7 +34,6 @@ use crate::page::player::hand::{FaultSource, HandMessage};
 use crate::page::player::inspect::InspectTab;
 use crate::page::questions::comparison::CompareMessage;
 use crate::page::questions::weak_spots::SpotsMessage;
-use crate::page::questions::why::WhyMessage;
 use crate::page::shell::place::Editor;
 use crate::page::shell::route::Route;
 use crate::page::state::message::Message;

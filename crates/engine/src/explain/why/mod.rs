@@ -81,12 +81,6 @@ pub fn why(timeline: &Timeline, law: Law) -> Option<Account> {
     Some(Account { law, step: found.step, links, past, spare, thorough }.confirmed(timeline))
 }
 
-/// Replays a run that breaks `law`, with the message of `step` arriving after step `other`. Returns the replay if the
-/// law holds in it.
-pub fn with_later_arrival(run: &Timeline, law: Law, step: u32, other: u32) -> Option<Timeline> {
-    Counterfactuals::new(run, law, breach(run, law)?).with_later_arrival(step, other)
-}
-
 impl Account {
     /// Checks the faults that are marked as needed or spare by replaying the whole run without them. Removes the marks
     /// that turn out to be wrong.

@@ -2,8 +2,6 @@
 //!
 //! A step is keyed by the node's state, its input, and the remaining times of the timers that it reads.
 
-use std::hash::{Hash, Hasher};
-
 use faultline_kernel::{
     Action, Countdown, Dated, Delivery, Life, NodeId, NodeOf, Protocol, Rate, Rng, Shared, Span,
     Step, TimerChange,

@@ -236,7 +236,7 @@ impl Cell {
         self.has_rules() && self.worst().fails_only_serial_check()
     }
 
-    pub fn has_rules(&self) -> bool {
+    pub(crate) fn has_rules(&self) -> bool {
         self.worst().laws[0] != Law::A_SERIAL_ORDER_GIVES_THE_RESULT
     }
 

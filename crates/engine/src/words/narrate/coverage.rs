@@ -12,7 +12,7 @@ use faultline_tiers::sweep;
 use super::tests::{both, is_chinese, names, through_every_fault};
 use super::*;
 use crate::catalog::{self, Setup};
-use crate::link::{End, LinkError, Shared};
+use crate::link::LinkError;
 use crate::script::{ErrorKind, Found, Halt, LawReport, Name, Section, Unmet, Want};
 use crate::words::Lang;
 use crate::{MoveError, PlayError};

@@ -14,7 +14,7 @@ use crate::words::{Lang, Text, say};
 use crate::{Instruction, Timeline};
 
 /// Describes an instruction, such as `pause worker-a for 40 s`.
-pub fn instruction_phrase(
+pub(crate) fn instruction_phrase(
     lang: Lang,
     names: &[String],
     instruction: &Instruction,

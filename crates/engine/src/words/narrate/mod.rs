@@ -29,19 +29,18 @@ pub use caveats::{missing_faults, still_paused};
 pub use events::event_sentence;
 pub use fragments::{capitalised, spoken_names, subject};
 pub use fragments::{list, span};
-pub use instructions::instruction_phrase;
+pub(crate) use instructions::instruction_phrase;
 pub(crate) use instructions::message_phrase;
 pub use instructions::{crash_within, groups, interference, omission, suggestion};
 pub use labels::phrase;
 pub use laws::verdict_word;
 pub use mermaid::mermaid;
 pub(crate) use money::headline_of_calls;
-pub use money::{
-    account_name, drift, headline, news, payment_name, payment_outcome, settlement_word, times,
-};
+pub use money::{account_name, drift, headline, news, payment_outcome, settlement_word, times};
 pub use money::{has_balances, news_of_run, outcome_in_run, request_name, without_requests};
 pub use protocols::protocol_title;
-pub use refusals::{misfire_sentence, refusal};
+pub(crate) use refusals::misfire_sentence;
+pub use refusals::refusal;
 pub use scripts::{halt, link_error, script_error, unmet};
 pub use settings::{setting, setting_error, value};
 pub use steps::step_sentence;

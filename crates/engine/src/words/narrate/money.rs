@@ -166,11 +166,6 @@ fn with_breach(
     }
 }
 
-/// Names a payment, such as `Order 42`.
-pub fn payment_name(lang: Lang, arena: &Arena, payment: &Payment) -> String {
-    request_name(lang, arena, &[], payment.id)
-}
-
 /// Names a request: `redeem(7)` if it is among `calls`, else `Order 42`.
 pub fn request_name(lang: Lang, arena: &Arena, calls: &[String], id: PaymentId) -> String {
     let numbered = || arena.payment.say(lang).replace("{id}", &id.to_string());

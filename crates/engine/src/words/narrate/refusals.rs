@@ -7,7 +7,7 @@ use super::fragments::{name, ordinal, span};
 use crate::Misfire;
 use crate::words::{Lang, Text, say};
 
-pub fn misfire_sentence(lang: Lang, names: &[String], misfire: &Misfire) -> String {
+pub(crate) fn misfire_sentence(lang: Lang, names: &[String], misfire: &Misfire) -> String {
     let why = refusal(lang, names, &misfire.why);
     match misfire.line {
         0 => {

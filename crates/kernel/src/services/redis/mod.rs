@@ -35,7 +35,7 @@ mod commands;
 pub mod connection;
 mod database;
 mod deadlines;
-pub mod effect;
+pub(crate) mod effect;
 mod entry;
 mod eval;
 mod expiry;

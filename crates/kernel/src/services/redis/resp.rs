@@ -19,9 +19,9 @@ use super::request::Request;
 pub const MAX_BULK: usize = 1 << 20;
 /// The largest request: the length of its arguments, plus [`ARGUMENT_OVERHEAD`] for each. Redis closes
 /// a connection that exceeds its own limit (`client-query-buffer-limit`) without an answer.
-pub const MAX_REQUEST: usize = 16 << 20;
+pub(crate) const MAX_REQUEST: usize = 16 << 20;
 /// The approximate memory that an argument uses in addition to its content, in bytes.
-pub const ARGUMENT_OVERHEAD: usize = 64;
+pub(crate) const ARGUMENT_OVERHEAD: usize = 64;
 /// The longest inline command or length line.
 const MAX_LINE: usize = 64 * 1024;
 const MAX_DEPTH: usize = 16;

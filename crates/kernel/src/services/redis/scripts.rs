@@ -36,7 +36,7 @@ return false"#;
 
 /// Acquires a reentrant lock and the next fencing token. Returns `{-1, token}` on success, or `{ttl, -1}` if another
 /// owner holds the lock.
-pub const FENCED_LOCK: &str = r#"if redis.call("exists",KEYS[1]) == 1 and redis.call("hexists",KEYS[1],ARGV[1]) == 0 then
+pub(crate) const FENCED_LOCK: &str = r#"if redis.call("exists",KEYS[1]) == 1 and redis.call("hexists",KEYS[1],ARGV[1]) == 0 then
     return {redis.call("pttl",KEYS[1]),-1}
 end
 redis.call("hincrby",KEYS[1],ARGV[1],1)

@@ -13,7 +13,7 @@ impl State {
 
     /// Prepares a transaction that applies all of `ops`, or none if one fails. Each sees the effects of
     /// those before it.
-    pub fn prepare_multi(&self, session: SessionId, ops: &[Op]) -> Txn {
+    pub(crate) fn prepare_multi(&self, session: SessionId, ops: &[Op]) -> Txn {
         let mut scratch = self.clone();
         let mut parts: Vec<Txn> = Vec::new();
         for op in ops {

@@ -29,7 +29,7 @@ pub enum CreateMode {
 }
 
 impl CreateMode {
-    pub fn is_ephemeral(self) -> bool {
+    pub(crate) fn is_ephemeral(self) -> bool {
         matches!(self, CreateMode::Ephemeral | CreateMode::EphemeralSequential)
     }
 

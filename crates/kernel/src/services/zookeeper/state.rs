@@ -88,7 +88,7 @@ impl State {
         self.zxid
     }
 
-    pub fn next_session(&self) -> SessionId {
+    pub(crate) fn next_session(&self) -> SessionId {
         self.next_session
     }
 

@@ -14,44 +14,44 @@ use crate::ledger::Score;
 use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
 use crate::{Glance, Row};
 
-pub const LEASE: Span = Span::ms(700);
+pub(crate) const LEASE: Span = Span::ms(700);
 
 /// The servers that keep the ledger, from head to tail.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct View {
+pub(crate) struct View {
     /// The view's number, which grows with every change of the chain.
     pub number: u32,
     pub chain: Vec<NodeId>,
 }
 
 impl View {
-    pub fn first(chain: impl Iterator<Item = NodeId>) -> View {
+    pub(crate) fn first(chain: impl Iterator<Item = NodeId>) -> View {
         View { number: 1, chain: chain.collect() }
     }
 
-    pub fn head(&self) -> Option<NodeId> {
+    pub(crate) fn head(&self) -> Option<NodeId> {
         self.chain.first().copied()
     }
 
-    pub fn tail(&self) -> Option<NodeId> {
+    pub(crate) fn tail(&self) -> Option<NodeId> {
         self.chain.last().copied()
     }
 
-    pub fn successor(&self, server: NodeId) -> Option<NodeId> {
+    pub(crate) fn successor(&self, server: NodeId) -> Option<NodeId> {
         self.chain.iter().copied().skip_while(|it| *it != server).nth(1)
     }
 
-    pub fn predecessor(&self, server: NodeId) -> Option<NodeId> {
+    pub(crate) fn predecessor(&self, server: NodeId) -> Option<NodeId> {
         self.chain.iter().copied().find(|it| self.successor(*it) == Some(server))
     }
 
     #[must_use]
-    pub fn without(&self, server: NodeId) -> View {
+    pub(crate) fn without(&self, server: NodeId) -> View {
         let rest = self.chain.iter().copied().filter(|it| *it != server);
         View { number: self.number + 1, chain: rest.collect() }
     }
 
-    pub fn rows(&self) -> Vec<Row> {
+    pub(crate) fn rows(&self) -> Vec<Row> {
         let chain = Text::new("keep the ledger", "保管账本的副本");
         vec![Row::new(Text::new("view", "视图"), self.number), Row::new(chain, names(&self.chain))]
     }
@@ -61,7 +61,7 @@ impl Dated for View {}
 
 /// The master's answer to a [`Renewal`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Grant {
+pub(crate) struct Grant {
     pub view: View,
     /// The rest of the lease, which has been running since the server asked for it.
     pub lease: Countdown,
@@ -95,14 +95,14 @@ impl Worded for Grant {
 }
 
 #[derive(Clone, Debug)]
-pub struct Master {
+pub(crate) struct Master {
     pub servers: Vec<NodeId>,
     /// Whether the servers use the master. If not, they decide for themselves who is dead.
     pub is_asked: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct LeaseOver(NodeId);
+pub(crate) struct LeaseOver(NodeId);
 
 impl Timed for LeaseOver {
     fn words(&self) -> TimerWords {

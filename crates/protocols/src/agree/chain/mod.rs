@@ -26,9 +26,9 @@
 //! # What is not modelled
 //! A server that was left out stays out. The master is one node, not a replicated service.
 
-pub mod master;
-pub mod server;
-pub mod wire;
+pub(crate) mod master;
+pub(crate) mod server;
+pub(crate) mod wire;
 mod words;
 
 use faultline_kernel::{NodeId, Span};
@@ -57,7 +57,7 @@ const PAIR: [Quantity; 4] = {
     ]
 };
 
-pub static ENTRIES: &[Entry] = &[
+pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,
         id: "primary-backup",
@@ -136,7 +136,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
 pub(super) const STORIES: &[&str] =
     &[include_str!("primary-backup.story"), include_str!("chain-replication.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 #[derive(Clone, Copy, Debug)]
 struct Options {

@@ -22,14 +22,14 @@ const BEAT: Span = Span::ms(300);
 const SILENCE: Span = Span::ms(500);
 
 #[derive(Clone, Debug)]
-pub struct Server {
+pub(crate) struct Server {
     pub(super) chain: Vec<NodeId>,
     pub(super) master: NodeId,
     pub(super) options: Options,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Stored {
+pub(crate) struct Stored {
     view: View,
     /// All deposits that have come down the chain, in order.
     history: Vec<Deposit>,
@@ -41,7 +41,7 @@ pub struct Stored {
 type Acknowledged = usize;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     Beat,
     Lease,
     SuccessorSilent,

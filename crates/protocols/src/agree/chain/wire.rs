@@ -12,13 +12,13 @@ use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A deposit, and the client that gets its confirmation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Deposit {
+pub(crate) struct Deposit {
     pub client: NodeId,
     pub deposit: PaymentId,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Packet {
+pub(crate) enum Packet {
     /// The sender's whole history, sent to its successor.
     Update { view: View, history: Vec<Deposit> },
     /// The number of deposits that have reached the tail, sent to the predecessor.
@@ -29,7 +29,7 @@ pub enum Packet {
 
 /// A server's request to the master for a new lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Renewal {
+pub(crate) struct Renewal {
     /// The lease asked for. It runs from the moment of the request, by the requester's clock.
     pub lease: Countdown,
     /// The successor, if it does not answer.

@@ -152,4 +152,4 @@ pub(super) const TAIL_LEASE: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("agree/chain");
+pub(crate) const NOTES: Notes = notes!("agree/chain");

@@ -25,10 +25,10 @@
 //! - Nothing protects a good leader, as Raft's pre-vote does. Two replicas that reach the third, but not each other,
 //!   take the lead from each other again and again. That costs time, and breaks no law.
 
-pub mod leader;
-pub mod replica;
-pub mod state;
-pub mod wire;
+pub(crate) mod leader;
+pub(crate) mod replica;
+pub(crate) mod state;
+pub(crate) mod wire;
 mod words;
 
 use faultline_kernel::Span;
@@ -41,7 +41,7 @@ use crate::settings::Knobs;
 use crate::weakness::{SpotFault, weakness};
 use replica::Replica;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "multi-paxos",
     gloss: words::GLOSS,
@@ -70,4 +70,4 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("multi-paxos.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;

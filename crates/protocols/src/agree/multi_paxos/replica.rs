@@ -16,17 +16,17 @@ use crate::wording::{Timed, TimerWords};
 use crate::{Glance, Row};
 
 /// The shortest silence of the leader after which a replica starts phase 1. The longest is twice as long.
-pub const SILENCE: Span = Span::ms(300);
+pub(crate) const SILENCE: Span = Span::ms(300);
 
 #[derive(Clone, Copy, Debug)]
-pub struct Replica {
+pub(crate) struct Replica {
     pub workload: Workload,
     pub fills_holes: bool,
 }
 
 /// A replica's role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Part {
+pub(crate) enum Part {
     /// A follower of the replica that owns the promised ballot.
     Follower,
     /// A replica in phase 1, with those that have promised and the highest-ballot proposal reported for each slot.
@@ -36,12 +36,12 @@ pub enum Part {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     LeaderSilent,
     Heartbeat,
 }
 
-pub type Context<'a, 'w> = Cx<'a, 'w, Replica>;
+pub(crate) type Context<'a, 'w> = Cx<'a, 'w, Replica>;
 
 impl Timed for Timer {
     fn words(&self) -> TimerWords {
@@ -298,7 +298,7 @@ impl Replica {
     }
 }
 
-pub fn accept(slot: Slot, proposal: Proposal, cx: &mut Context) {
+pub(crate) fn accept(slot: Slot, proposal: Proposal, cx: &mut Context) {
     // The proposal is on disk before it counts towards a majority, so a restart cannot undo a decision.
     cx.write(|disk| {
         disk.accepted.insert(slot, proposal);
@@ -310,7 +310,7 @@ pub fn accept(slot: Slot, proposal: Proposal, cx: &mut Context) {
 }
 
 /// Answers the request in `slot`, with the balance after that slot.
-pub fn answer(client: NodeId, request: Request, slot: Slot, cx: &mut Context) {
+pub(crate) fn answer(client: NodeId, request: Request, slot: Slot, cx: &mut Context) {
     let balance = balance(cx.disk(), slot + 1);
     let answer = match request {
         Request::Deposit(deposit) => Answer::Credited { deposit, balance },

@@ -14,13 +14,13 @@ use crate::ledger::PaymentId;
 use crate::wording::Phrase;
 
 /// A ballot number. Each belongs to one replica, and 0 means "no ballot yet".
-pub type Ballot = u32;
+pub(crate) type Ballot = u32;
 
 /// A place in the log, counted from 1.
-pub type Slot = u32;
+pub(crate) type Slot = u32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Command {
+pub(crate) enum Command {
     /// A filler for a hole. It leaves the ledger unchanged.
     NoOp,
     Serve {
@@ -31,15 +31,15 @@ pub enum Command {
 
 /// A command proposed for a slot. The derived order compares the ballot first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Proposal {
+pub(crate) struct Proposal {
     pub ballot: Ballot,
     pub command: Command,
 }
 
-pub type Proposals = LiteMap<Slot, Proposal>;
+pub(crate) type Proposals = LiteMap<Slot, Proposal>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Stored {
+pub(crate) struct Stored {
     /// The highest ballot that this replica has promised.
     pub promised: Ballot,
     /// The last proposal that this replica has accepted for each slot (vRA 4.1).
@@ -49,21 +49,21 @@ pub struct Stored {
 
 impl Stored {
     /// Returns the next slot to perform: the first whose decision is unknown.
-    pub fn slot_out(&self) -> Slot {
+    pub(crate) fn slot_out(&self) -> Slot {
         let known = (1..).zip(self.decisions.keys()).take_while(|(slot, known)| slot == *known);
         known.count() as Slot + 1
     }
 
-    pub fn last_decided(&self) -> Slot {
+    pub(crate) fn last_decided(&self) -> Slot {
         self.decisions.last().map_or(0, |(slot, _)| *slot)
     }
 
-    pub fn last(&self) -> Slot {
+    pub(crate) fn last(&self) -> Slot {
         self.accepted.last().map_or(0, |(slot, _)| *slot).max(self.last_decided())
     }
 
     /// Returns the command decided for a slot, or else the one that this replica has accepted for it.
-    pub fn command(&self, slot: Slot) -> Option<Command> {
+    pub(crate) fn command(&self, slot: Slot) -> Option<Command> {
         let proposed = || self.accepted.get(&slot).map(|proposal| proposal.command);
         self.decisions.get(&slot).copied().or_else(proposed)
     }
@@ -89,7 +89,7 @@ impl Stored {
     }
 
     /// Returns the deposits in the slots before `end`. A deposit that is in two slots is listed once.
-    pub fn deposits(&self, end: Slot) -> Vec<PaymentId> {
+    pub(crate) fn deposits(&self, end: Slot) -> Vec<PaymentId> {
         let mut distinct = Distinct::default();
         for command in (1..end).filter_map(|slot| self.command(slot)) {
             if let Command::Serve { request: Request::Deposit(deposit), .. } = command {
@@ -115,7 +115,7 @@ impl fmt::Display for Command {
 }
 
 impl Command {
-    pub fn what(self) -> Phrase {
+    pub(crate) fn what(self) -> Phrase {
         match self {
             Command::NoOp => Text::new("no-op", "空操作").into(),
             Command::Serve { request: Request::Deposit(deposit), .. } => {

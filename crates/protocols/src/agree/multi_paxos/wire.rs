@@ -9,7 +9,7 @@ use crate::agree::words::forward;
 use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Packet {
+pub(crate) enum Packet {
     /// The request of phase 1, for slot `first` and all after it.
     Prepare {
         ballot: Ballot,
@@ -52,19 +52,7 @@ pub enum Packet {
     },
 }
 
-impl Packet {
-    pub fn ballot(&self) -> Option<Ballot> {
-        match self {
-            Packet::Prepare { ballot, .. }
-            | Packet::Promise { ballot, .. }
-            | Packet::Accept { ballot, .. }
-            | Packet::Accepted { ballot, .. }
-            | Packet::Preempted { ballot }
-            | Packet::Heartbeat { ballot, .. } => Some(*ballot),
-            Packet::Decision { .. } | Packet::Missing { .. } | Packet::Forward { .. } => None,
-        }
-    }
-}
+impl Packet {}
 
 impl Dated for Packet {}
 

@@ -40,4 +40,4 @@ pub(super) const HOLES: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("agree/multi_paxos");
+pub(crate) const NOTES: Notes = notes!("agree/multi_paxos");

@@ -19,8 +19,8 @@
 //! A proposer that only wants to read asks in phase 1, and needs phase 2 only if something was accepted. A read
 //! that arrives during an attempt shares that attempt's promises.
 
-pub mod replica;
-pub mod wire;
+pub(crate) mod replica;
+pub(crate) mod wire;
 mod words;
 
 use faultline_kernel::Span;
@@ -35,7 +35,7 @@ use crate::settings::Knobs;
 use crate::weakness::{SpotFault, weakness};
 use replica::Replica;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "paxos",
     gloss: words::GLOSS,
@@ -70,4 +70,4 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("paxos.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;

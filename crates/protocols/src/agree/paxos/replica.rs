@@ -18,7 +18,7 @@ use crate::{Glance, Row};
 const TIMEOUT: Span = Span::ms(400);
 
 #[derive(Clone, Copy, Debug)]
-pub struct Replica {
+pub(crate) struct Replica {
     pub workload: Workload,
     pub forces_promises: bool,
     pub backs_off: bool,
@@ -26,7 +26,7 @@ pub struct Replica {
 
 /// A replica's state on disk: what the acceptor must not forget, and what the learner knows.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Acceptor {
+pub(crate) struct Acceptor {
     /// The highest number that it has promised.
     promised: Option<Number>,
     /// The highest-numbered proposal that it has accepted.
@@ -35,7 +35,7 @@ pub struct Acceptor {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Proposer {
+pub(crate) struct Proposer {
     /// The customers who wait for an answer.
     waiting: LiteMap<NodeId, Request>,
     attempt: Option<Attempt>,
@@ -57,7 +57,7 @@ enum Phase {
 
 /// The timer after which a proposer repeats its request or, after a back-off, starts a new attempt.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct TryAgain;
+pub(crate) struct TryAgain;
 
 type Context<'a, 'w> = Cx<'a, 'w, Replica>;
 

@@ -11,19 +11,19 @@ use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A proposal's number. No two proposers use the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Number {
+pub(crate) struct Number {
     pub round: u16,
     pub proposer: NodeId,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Proposal {
+pub(crate) struct Proposal {
     pub number: Number,
     pub value: PaymentId,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Packet {
+pub(crate) enum Packet {
     Prepare(Number),
     /// A promise, with the highest-numbered proposal that the acceptor has accepted.
     Promise(Number, Option<Proposal>),

@@ -59,4 +59,4 @@ pub(super) const BACK_OFF: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("agree/paxos");
+pub(crate) const NOTES: Notes = notes!("agree/paxos");

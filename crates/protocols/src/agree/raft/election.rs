@@ -9,7 +9,7 @@ use super::wire::Rpc;
 use crate::agree::{FIRST_REPLICA, event};
 
 /// The shortest election timeout. The longest is twice as long.
-pub const TIMEOUT: Span = Span::ms(300);
+pub(crate) const TIMEOUT: Span = Span::ms(300);
 
 impl Server {
     /// Forgets the leader, and waits for the random rest of the election timeout.

@@ -105,12 +105,12 @@ impl Log {
     }
 
     /// Deletes the entry at `index` and all that follow.
-    pub fn delete_from(&mut self, index: Index) {
+    pub(crate) fn delete_from(&mut self, index: Index) {
         self.entries.truncate(index - 1 - self.snapshot.last.index);
     }
 
     /// Replaces the entries up to `last` by a snapshot.
-    pub fn compact(&mut self, last: Index, has_sessions: bool) {
+    pub(crate) fn compact(&mut self, last: Index, has_sessions: bool) {
         let rest = self.entries.split_off(last - self.snapshot.last.index);
         self.snapshot = Snapshot {
             last: self.last(),

@@ -25,7 +25,7 @@ const MIN_MEMBERS: usize = 3;
 
 /// The setting for whether and when a leader removes a silent server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Membership {
+pub(crate) enum Membership {
     Fixed,
     AfterOwnCommit,
     BeforeOwnCommit,

@@ -48,16 +48,16 @@
 //! Joint consensus, which changes several members at once (thesis 4.3), and a second removal of a member. A leader that
 //! has lost its majority does not step down by itself (CheckQuorum, thesis 6.2).
 
-pub mod clients;
-pub mod election;
-pub mod joining;
-pub mod lease;
+pub(crate) mod clients;
+pub(crate) mod election;
+pub(crate) mod joining;
+pub(crate) mod lease;
 pub mod log;
-pub mod membership;
-pub mod replication;
+pub(crate) mod membership;
+pub(crate) mod replication;
 pub mod server;
-pub mod snapshot;
-pub mod transfer;
+pub(crate) mod snapshot;
+pub(crate) mod transfer;
 pub mod wire;
 mod words;
 

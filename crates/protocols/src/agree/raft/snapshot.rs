@@ -15,7 +15,7 @@ use crate::agree::event;
 const ENTRIES_PER_SNAPSHOT: Index = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Snapshots {
+pub(crate) enum Snapshots {
     Off,
     WithSessions,
     WithoutSessions,

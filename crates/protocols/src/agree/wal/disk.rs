@@ -5,10 +5,10 @@ use faultline_kernel::Dated;
 use crate::ledger::{Cents, PaymentId};
 
 /// A log sequence number: where a record stands in the log, from 1.
-pub type Lsn = usize;
+pub(crate) type Lsn = usize;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Stored {
+pub(crate) struct Stored {
     pub log: Vec<Record>,
     pub pages: [Page; 2],
     /// The LSN up to which both pages have every change. Redo begins after it (section 5.4).
@@ -16,13 +16,13 @@ pub struct Stored {
 }
 
 /// The index of the balance page in [`Stored::pages`].
-pub const BALANCE: usize = 0;
+pub(crate) const BALANCE: usize = 0;
 /// The index of the statement page, which lists the deposits.
-pub const STATEMENT: usize = 1;
+pub(crate) const STATEMENT: usize = 1;
 
 /// A log record (section 4.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Record {
+pub(crate) struct Record {
     pub lsn: Lsn,
     checksum: u32,
     pub deposit: PaymentId,
@@ -32,7 +32,7 @@ pub struct Record {
 
 /// A page, with the LSN of its latest change (section 4.2).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Page {
+pub(crate) struct Page {
     pub page_lsn: Lsn,
     /// The deposits applied to the page. The balance is their sum; they are kept apart so that the laws can count them.
     pub deposits: Vec<(PaymentId, Cents)>,
@@ -41,18 +41,18 @@ pub struct Page {
 impl Dated for Stored {}
 
 impl Record {
-    pub fn new(lsn: Lsn, deposit: PaymentId, amount: Cents) -> Record {
+    pub(crate) fn new(lsn: Lsn, deposit: PaymentId, amount: Cents) -> Record {
         let record = Record { lsn, checksum: 0, deposit, amount };
         Record { checksum: record.sum(), ..record }
     }
 
     /// Returns what the disk holds if a crash tears the record.
     #[must_use]
-    pub fn first_half(self) -> Record {
+    pub(crate) fn first_half(self) -> Record {
         Record { amount: Cents(0), ..self }
     }
 
-    pub fn is_whole(&self) -> bool {
+    pub(crate) fn is_whole(&self) -> bool {
         self.checksum == self.sum()
     }
 
@@ -66,16 +66,16 @@ impl Record {
 }
 
 impl Page {
-    pub fn change(&mut self, record: &Record) {
+    pub(crate) fn change(&mut self, record: &Record) {
         self.page_lsn = record.lsn;
         self.deposits.push((record.deposit, record.amount));
     }
 
-    pub fn has(&self, deposit: PaymentId) -> bool {
+    pub(crate) fn has(&self, deposit: PaymentId) -> bool {
         self.deposits.iter().any(|(known, _)| *known == deposit)
     }
 
-    pub fn balance(&self) -> Cents {
+    pub(crate) fn balance(&self) -> Cents {
         Cents(self.deposits.iter().map(|(_, amount)| amount.0).sum())
     }
 }

@@ -26,8 +26,8 @@
 //! # What is not modelled
 //! The log is never shortened. A page is written whole or not at all; PostgreSQL has `full_page_writes` for the others.
 
-pub mod disk;
-pub mod server;
+pub(crate) mod disk;
+pub(crate) mod server;
 mod words;
 
 use faultline_kernel::Span;
@@ -46,7 +46,7 @@ const ALONE: [Quantity; 3] = {
     [deposits, deposit_at, ask_again]
 };
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "write-ahead-log",
     gloss: words::GLOSS,
@@ -78,4 +78,4 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("write-ahead-log.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;

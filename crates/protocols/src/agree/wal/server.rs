@@ -26,7 +26,7 @@ const WRITING: Span = Span::ms(10);
 const CACHED: Span = Span::s(5);
 
 #[derive(Clone, Copy, Debug)]
-pub struct Server {
+pub(crate) struct Server {
     pub(super) writes_log_first: bool,
     pub(super) checks_sums: bool,
     pub(super) compares_lsns: bool,
@@ -35,7 +35,7 @@ pub struct Server {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Memory {
+pub(crate) struct Memory {
     /// The buffer pool.
     pages: [Page; 2],
     /// The records that are not forced yet, each with the client that waits for its confirmation.
@@ -43,7 +43,7 @@ pub struct Memory {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     ForceLog,
     WritePages,
     Checkpoint,

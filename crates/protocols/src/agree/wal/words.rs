@@ -119,4 +119,4 @@ pub(super) const PAGES: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("agree/wal");
+pub(crate) const NOTES: Notes = notes!("agree/wal");

@@ -9,7 +9,7 @@ use super::wire::Packet;
 use crate::agree::event;
 use crate::agree::wire::Request;
 
-pub const HEARTBEAT: Span = Span::ms(100);
+pub(crate) const HEARTBEAT: Span = Span::ms(100);
 
 impl Server {
     /// Gives a request the next zxid, logs it, and proposes it to the followers (step l.3.1).

@@ -14,7 +14,7 @@ use super::wire::Packet;
 use crate::agree::FIRST_REPLICA;
 
 /// How long a follower waits for its leader, and a leader for a follower. ZooKeeper's `syncLimit`.
-pub const TIMEOUT: Span = Span::ms(300);
+pub(crate) const TIMEOUT: Span = Span::ms(300);
 
 impl Server {
     /// Starts to look for a leader. The server that draws the shortest wait becomes a candidate first.

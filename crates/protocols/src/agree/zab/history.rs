@@ -8,11 +8,11 @@ use crate::agree::wire::Request;
 use crate::ledger::PaymentId;
 
 /// The number of a leader's period in office. An epoch has at most one leader.
-pub type Epoch = u32;
+pub(crate) type Epoch = u32;
 
 /// A transaction's identifier, ordered by epoch and then by counter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Zxid {
+pub(crate) struct Zxid {
     pub epoch: Epoch,
     /// The transaction's position in its epoch, from 1.
     pub counter: u32,
@@ -20,7 +20,7 @@ pub struct Zxid {
 
 /// A customer's request with its zxid. A read changes nothing, but everything before it is committed first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Transaction {
+pub(crate) struct Transaction {
     pub zxid: Zxid,
     pub client: NodeId,
     pub request: Request,
@@ -28,7 +28,7 @@ pub struct Transaction {
 
 /// The variables of a follower. ZooKeeper's names for the epochs are clearer than the paper's.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Stored {
+pub(crate) struct Stored {
     /// `f.p`: the latest epoch that it has promised a leader to take part in.
     pub accepted_epoch: Epoch,
     /// `f.a`: the latest epoch whose leader's history it has taken over.
@@ -38,16 +38,16 @@ pub struct Stored {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct History(Vec<Transaction>);
+pub(crate) struct History(Vec<Transaction>);
 
 impl Stored {
     /// Returns the current epoch and the last zxid. The server with the greater pair has the later history.
-    pub fn latest(&self) -> (Epoch, Zxid) {
+    pub(crate) fn latest(&self) -> (Epoch, Zxid) {
         (self.current_epoch, self.history.last())
     }
 
     /// Returns the zxid of the next transaction in the current epoch.
-    pub fn next(&self) -> Zxid {
+    pub(crate) fn next(&self) -> Zxid {
         let (epoch, last) = self.latest();
         let counter = if last.epoch == epoch { last.counter + 1 } else { 1 };
         Zxid { epoch, counter }
@@ -55,26 +55,26 @@ impl Stored {
 }
 
 impl History {
-    pub fn last(&self) -> Zxid {
+    pub(crate) fn last(&self) -> Zxid {
         self.0.last().map_or(Zxid::default(), |it| it.zxid)
     }
 
-    pub fn push(&mut self, transaction: Transaction) {
+    pub(crate) fn push(&mut self, transaction: Transaction) {
         self.0.push(transaction);
     }
 
-    pub fn transactions(&self) -> &[Transaction] {
+    pub(crate) fn transactions(&self) -> &[Transaction] {
         &self.0
     }
 
     /// Counts the transactions up to and including `zxid`.
-    pub fn until(&self, zxid: Zxid) -> usize {
+    pub(crate) fn until(&self, zxid: Zxid) -> usize {
         self.0.partition_point(|it| it.zxid <= zxid)
     }
 }
 
 impl Transaction {
-    pub fn deposit(&self) -> Option<PaymentId> {
+    pub(crate) fn deposit(&self) -> Option<PaymentId> {
         match self.request {
             Request::Deposit(deposit) => Some(deposit),
             Request::Balance(_) => None,

@@ -30,14 +30,14 @@
 //! # What is not modelled
 //! Snapshots and observers.
 
-pub mod broadcast;
-pub mod clients;
-pub mod discovery;
-pub mod election;
-pub mod history;
-pub mod server;
-pub mod synchronisation;
-pub mod wire;
+pub(crate) mod broadcast;
+pub(crate) mod clients;
+pub(crate) mod discovery;
+pub(crate) mod election;
+pub(crate) mod history;
+pub(crate) mod server;
+pub(crate) mod synchronisation;
+pub(crate) mod wire;
 mod words;
 
 use faultline_kernel::{Delivery, Link, Span};
@@ -50,7 +50,7 @@ use crate::settings::Knobs;
 use crate::weakness::{Remedy, SpotFault, weakness};
 use server::{Reads, Server};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "zab",
     gloss: words::GLOSS,
@@ -96,4 +96,4 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("zab.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;

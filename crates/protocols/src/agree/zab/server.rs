@@ -31,21 +31,21 @@ pub(super) enum Reads {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Server {
+pub(crate) struct Server {
     pub(super) workload: Workload,
     pub(super) synchronises: bool,
     pub(super) reads: Reads,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Memory {
+pub(crate) struct Memory {
     /// The number of transactions in its history that this server has delivered, that is, applied as committed.
     pub delivered: usize,
     pub part: Part,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Part {
+pub(crate) enum Part {
     /// A server without a leader. It becomes a candidate when its election timer fires.
     Looking,
     Follower {
@@ -57,7 +57,7 @@ pub enum Part {
 
 /// The phase of the protocol that a server is in. ZooKeeper calls it the Zab state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     Election,
     Discovery,
     Synchronisation,
@@ -66,14 +66,14 @@ pub enum Phase {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Leading {
+pub(crate) struct Leading {
     pub phase: Phase,
     /// The paper's `Q`: the followers, each with its latest reply. The leader is one of them.
     pub followers: LiteMap<NodeId, Said>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Said {
+pub(crate) enum Said {
     /// CEPOCH: the last epoch that the follower has promised.
     CEpoch(Epoch),
     /// ACK-E: the follower's promise, with its current epoch and history.
@@ -83,7 +83,7 @@ pub enum Said {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// The time-out of a follower that hears nothing from its leader, or of a candidate that has not become leader.
     LeaderSilent,
     /// The random wait after which a server without a leader becomes a candidate.
@@ -92,7 +92,7 @@ pub enum Timer {
     Heartbeat,
 }
 
-pub type Context<'a, 'w> = Cx<'a, 'w, Server>;
+pub(crate) type Context<'a, 'w> = Cx<'a, 'w, Server>;
 
 impl Timed for Timer {
     fn words(&self) -> TimerWords {
@@ -241,14 +241,14 @@ impl Actor for Server {
 }
 
 impl Memory {
-    pub fn leader(&self) -> Option<NodeId> {
+    pub(crate) fn leader(&self) -> Option<NodeId> {
         match self.part {
             Part::Follower { leader, .. } => Some(leader),
             _ => None,
         }
     }
 
-    pub fn phase(&self) -> Phase {
+    pub(crate) fn phase(&self) -> Phase {
         match &self.part {
             Part::Looking => Phase::Election,
             Part::Follower { phase, .. } | Part::Leader(Leading { phase, .. }) => *phase,
@@ -257,7 +257,7 @@ impl Memory {
 }
 
 impl Said {
-    pub fn has(&self) -> Option<Zxid> {
+    pub(crate) fn has(&self) -> Option<Zxid> {
         match self {
             Said::Has(last) => Some(*last),
             _ => None,

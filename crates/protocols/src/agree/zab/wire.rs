@@ -9,7 +9,7 @@ use crate::agree::words::forward;
 use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Packet {
+pub(crate) enum Packet {
     /// Phase 0: a candidate's announcement, with its current epoch and last zxid.
     Looking {
         latest: (Epoch, Zxid),

@@ -74,4 +74,4 @@ pub(super) const READS: Switch = Switch {
 };
 
 /// The notes on Zab. Its timers have the same names as Raft's, and share their wording.
-pub const NOTES: Notes = notes!("agree/zab");
+pub(crate) const NOTES: Notes = notes!("agree/zab");

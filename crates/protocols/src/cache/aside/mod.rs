@@ -74,7 +74,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
 pub(super) const STORIES: &[&str] =
     &[include_str!("cached-decision.story"), include_str!("cache-aside.story")];
 
-pub static ENTRIES: &[Entry] = &[
+pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,
         id: "cached-decision",
@@ -93,7 +93,7 @@ pub static ENTRIES: &[Entry] = &[
     },
 ];
 
-pub const NOTES: Notes = Notes::NONE;
+pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]
 struct Aside {

@@ -36,7 +36,7 @@ use crate::settings::{Knobs, Settings};
 use crate::weakness::{Remedy, SpotFault, weakness};
 use words::{LEASES, ON_EXPIRY, STAMPEDE, STAMPEDE_WORKLOAD};
 
-pub static ENTRIES: &[Entry] = &[
+pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,
         id: "leases",
@@ -94,7 +94,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
 
 pub(super) const STORIES: &[&str] = &[include_str!("leases.story"), include_str!("stampede.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// The lifetime of a lease, in seconds like all of memcached's times. After it, another client can get a lease.
 const LEASE: i32 = 10;

@@ -51,4 +51,4 @@ pub(super) const ON_EXPIRY: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("cache/lease");
+pub(crate) const NOTES: Notes = notes!("cache/lease");

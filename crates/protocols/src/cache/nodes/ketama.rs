@@ -12,11 +12,11 @@ const DIGESTS: usize = 40;
 
 /// The points of all nodes in ascending order, each with its node.
 #[derive(Clone, Debug)]
-pub struct Ring(Vec<(u32, u8)>);
+pub(crate) struct Ring(Vec<(u32, u8)>);
 
 impl Ring {
     /// Builds a ring of equally weighted nodes, named as `host:port`.
-    pub fn of(nodes: impl IntoIterator<Item = String>) -> Ring {
+    pub(crate) fn of(nodes: impl IntoIterator<Item = String>) -> Ring {
         Ring::weighted(nodes.into_iter().map(|name| (name, DIGESTS)))
     }
 
@@ -31,12 +31,12 @@ impl Ring {
     }
 
     /// Returns the node that owns a key, among the first `known` nodes. The other nodes' points are skipped.
-    pub fn node(&self, key: &[u8], known: u8) -> u8 {
+    pub(crate) fn node(&self, key: &[u8], known: u8) -> u8 {
         self.next(key, known).map_or(0, |(_, node)| node)
     }
 
     /// Lists the arcs of the ring in order, each with its length and its node.
-    pub fn parts(&self, known: u8) -> Vec<(u32, u8)> {
+    pub(crate) fn parts(&self, known: u8) -> Vec<(u32, u8)> {
         let mut from = 0;
         let points = self.0.iter().filter(|(_, node)| *node < known);
         let first = points.clone().next().map(|(_, node)| (u32::MAX, *node));
@@ -52,7 +52,7 @@ impl Ring {
 }
 
 /// Returns a key's position on the ring.
-pub fn place(key: &[u8]) -> u32 {
+pub(crate) fn place(key: &[u8]) -> u32 {
     hashes(key)[0]
 }
 

@@ -19,7 +19,7 @@
 //! # What is not modelled
 //! Service discovery: here the third node announces each change itself, and only once. Node weights.
 
-pub mod ketama;
+pub(crate) mod ketama;
 mod words;
 
 use faultline_kernel::services::memcached::{Key, Reply, Request};
@@ -39,7 +39,7 @@ use crate::{Entry, HashRing, HashedKey, Row};
 use ketama::Ring;
 use words::{DELETE_ON, QUANTITIES, SEVERAL};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "several-nodes",
     gloss: SEVERAL,
@@ -67,7 +67,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("several-nodes.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 #[derive(Debug)]
 struct Nodes {

@@ -47,4 +47,4 @@ pub(super) const DELETE_ON: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("cache/nodes");
+pub(crate) const NOTES: Notes = notes!("cache/nodes");

@@ -26,7 +26,7 @@ use crate::{Entry, Role};
 use server::{Server, Write};
 use words::{THROUGH, WRITE};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "write-through",
     gloss: THROUGH,
@@ -50,7 +50,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("write-through.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// The workload without `exptime`, as nothing expires in this cache.
 const QUANTITIES: [crate::settings::Quantity; 4] = {

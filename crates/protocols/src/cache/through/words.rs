@@ -41,4 +41,4 @@ pub(super) const WRITE: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("cache/through");
+pub(crate) const NOTES: Notes = notes!("cache/through");

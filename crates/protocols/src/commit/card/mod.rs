@@ -35,8 +35,8 @@
 //! other. Its answer reaches the service even if that has restarted since. The service's commit never fails
 //! permanently, so an event that is sent before the commit never reports a payment that did not happen.
 
-pub mod bank;
-pub mod service;
+pub(crate) mod bank;
+pub(crate) mod service;
 mod words;
 
 use std::fmt;
@@ -55,7 +55,7 @@ use crate::wording::{MessageWords, Phrase, Worded, says};
 use bank::Bank;
 use service::Service;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "card",
     gloss: words::GLOSS,
@@ -99,7 +99,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("card.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// An idempotency key, or the id of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -138,4 +138,4 @@ pub(super) const KEY_LIFETIME: Quantity = Quantity {
     range: Range::Time { default: Span::ZERO, least: Span::ZERO, most: Span::s(2_592_000) },
 };
 
-pub const NOTES: Notes = notes!("commit/card");
+pub(crate) const NOTES: Notes = notes!("commit/card");

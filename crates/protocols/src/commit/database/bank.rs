@@ -66,7 +66,7 @@ impl Bank {
 }
 
 /// Handles the auditor's messages and ignores all others. A bank calls this after matching its own messages.
-pub fn on_audit<A: Actor<Disk = Database, Memory: AsMut<AccountLock>>>(
+pub(crate) fn on_audit<A: Actor<Disk = Database, Memory: AsMut<AccountLock>>>(
     actor: &A,
     bank: &mut A::Memory,
     from: NodeId,
@@ -89,7 +89,7 @@ pub fn on_audit<A: Actor<Disk = Database, Memory: AsMut<AccountLock>>>(
 }
 
 /// Handles the requests that waited for the lock. Once one of them locks the account, the others wait again.
-pub fn let_in<A: Actor>(
+pub(crate) fn let_in<A: Actor>(
     actor: &A,
     bank: &mut A::Memory,
     waiting: Vec<(NodeId, Message)>,

@@ -14,7 +14,8 @@ use super::{AMOUNT, Workload};
 use crate::actor::{Actor, Cx};
 use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
 pub use account_lock::AccountLock;
-pub use bank::{Bank, InDoubtFor, let_in, on_audit};
+pub use bank::{Bank, InDoubtFor};
+pub(crate) use bank::{let_in, on_audit};
 pub use transaction::{Decision, Transaction};
 
 /// A bank's disk. It holds both the balance and the log, so that one write changes them atomically.

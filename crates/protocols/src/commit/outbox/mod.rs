@@ -26,7 +26,7 @@
 //! was rolled back can be reused. The relay runs beside the database. It does not look at the table while there is
 //! nothing to read.
 
-pub mod database;
+pub(crate) mod database;
 mod words;
 
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
@@ -45,7 +45,7 @@ use crate::wording::{MessageWords, Phrase, Worded, says};
 use crate::{Entry, Never, Role};
 use database::{Database, Relay};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "outbox",
     gloss: words::GLOSS,
@@ -86,7 +86,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("outbox.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// An event's number.
 type EventNumber = u8;

@@ -51,4 +51,4 @@ pub(super) const RELAY: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("commit/outbox");
+pub(crate) const NOTES: Notes = notes!("commit/outbox");

@@ -29,9 +29,9 @@
 //! The banks do not learn the outcome from the acceptors directly ("Faster Paxos Commit"). A transfer is
 //! attempted once.
 
-pub mod acceptor;
-pub mod coordinator;
-pub mod resource_manager;
+pub(crate) mod acceptor;
+pub(crate) mod coordinator;
+pub(crate) mod resource_manager;
 mod wire;
 mod words;
 
@@ -51,7 +51,7 @@ use acceptor::Ballot;
 use coordinator::Coordinator;
 use resource_manager::ResourceManager;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "paxos-commit",
     gloss: words::GLOSS,
@@ -102,7 +102,7 @@ const REMEDIES: &[Remedy] = &[
 
 pub(super) const STORIES: &[&str] = &[include_str!("paxos-commit.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 const OTHERS: [&str; 4] = ["transfers-b", "transfers-c", "transfers-d", "transfers-e"];
 

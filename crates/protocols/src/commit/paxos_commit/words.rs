@@ -33,4 +33,4 @@ pub(super) const ACCEPTORS: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("commit/paxos_commit");
+pub(crate) const NOTES: Notes = notes!("commit/paxos_commit");

@@ -40,9 +40,9 @@
 //! notifications, and old versions are kept. The first lock is the primary. TiKV's client waits at a lock, and removes
 //! its own as soon as it fails (tikv/client-go, `2pc.go`, `cleanup`); here they stay until a reader finds them.
 
-pub mod client;
-pub mod oracle;
-pub mod tablet;
+pub(crate) mod client;
+pub(crate) mod oracle;
+pub(crate) mod tablet;
 mod wire;
 mod words;
 
@@ -62,7 +62,7 @@ use client::Client;
 use oracle::Oracle;
 use tablet::Tablet;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "percolator",
     gloss: words::GLOSS,
@@ -111,7 +111,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("percolator.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// The time after which a waiting reader considers a lock abandoned.
 const LOCK_TIMEOUT: Span = Span::s(2);
@@ -120,7 +120,7 @@ const TRANSACTION_TIMEOUT: Span = Span::s(5);
 
 /// A logical timestamp. The oracle issues them in increasing order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Timestamp(u16);
+pub(crate) struct Timestamp(u16);
 
 impl Dated for Timestamp {}
 

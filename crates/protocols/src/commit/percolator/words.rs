@@ -94,4 +94,4 @@ pub(super) const READS: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("commit/percolator");
+pub(crate) const NOTES: Notes = notes!("commit/percolator");

@@ -31,8 +31,8 @@
 //! A choreographed saga has no deadline.
 
 mod barrier;
-pub mod choreographed;
-pub mod orchestrated;
+pub(crate) mod choreographed;
+pub(crate) mod orchestrated;
 mod words;
 
 use faultline_kernel::{Delivery, NodeId, Span};
@@ -53,7 +53,7 @@ const WITH_DEADLINE: [Quantity; WORKLOAD.len() + 1] = {
     all
 };
 
-pub static ENTRIES: &[Entry] = &[
+pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,
         id: "saga",
@@ -145,7 +145,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
 pub(super) const STORIES: &[&str] =
     &[include_str!("saga.story"), include_str!("saga-choreographed.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// Lists the banks in the order of the saga's steps.
 fn steps(settings: &Settings) -> Vec<NodeId> {

@@ -185,4 +185,4 @@ pub(super) const TO_PUBLISH: Text = Text::new("to publish, transfer {}", "转账
 pub(super) const IN_OUTBOX: Text =
     Text::new("in the outbox, transfer {}", "本地消息表中，转账 #{} 的事件");
 
-pub const NOTES: Notes = notes!("commit/saga");
+pub(crate) const NOTES: Notes = notes!("commit/saga");

@@ -34,8 +34,8 @@
 //! | a conflict with a rollback is retried | an explicit local transaction fails at once (`LockKeyConflictFailFast`) |
 //! | other payments wait for the global lock | they fail after 30 retries (`LockRetryController`) |
 
-pub mod branch;
-pub mod coordinator;
+pub(crate) mod branch;
+pub(crate) mod coordinator;
 mod words;
 
 use faultline_kernel::{Dated, phrase};
@@ -51,7 +51,7 @@ use crate::wording::{MessageWords, Phrase, Worded, says};
 use branch::Branch;
 use coordinator::Coordinator;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "seata-at",
     gloss: words::GLOSS,
@@ -82,7 +82,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("seata-at.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// A packet with the id of its transfer, which Seata calls a global transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -56,4 +56,4 @@ pub(super) const OTHER_WRITES: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("commit/seata_at");
+pub(crate) const NOTES: Notes = notes!("commit/seata_at");

@@ -26,8 +26,8 @@
 //! In Seata the coordinator is a server of its own, where banks register first. Seata deletes the rows of
 //! its fence log after a day, and one that has refused a late Try soon after that; here they stay.
 
-pub mod bank;
-pub mod manager;
+pub(crate) mod bank;
+pub(crate) mod manager;
 mod words;
 
 use faultline_kernel::{Dated, Delivery, phrase};
@@ -43,7 +43,7 @@ use crate::wording::{MessageWords, Phrase, Worded, says};
 use bank::{Bank, EmptyRollback};
 use manager::TccManager;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "tcc",
     gloss: words::GLOSS,
@@ -86,7 +86,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("tcc.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// A message between the manager and a bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -88,4 +88,4 @@ pub(super) const TRY_TIMEOUT: Quantity = Quantity {
     range: Range::Time { default: Span::s(3), least: Span::ms(100), most: Span::s(600) },
 };
 
-pub const NOTES: Notes = notes!("commit/tcc");
+pub(crate) const NOTES: Notes = notes!("commit/tcc");

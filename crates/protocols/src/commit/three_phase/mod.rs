@@ -34,8 +34,8 @@
 //! stay in doubt. A transfer is attempted once. The customer may ask the banks, too, since the transfer service
 //! may be gone. Messages carry no number of their election, so a bank also obeys a coordinator that has been replaced.
 
-pub mod coordinator;
-pub mod participant;
+pub(crate) mod coordinator;
+pub(crate) mod participant;
 mod wire;
 mod words;
 
@@ -55,7 +55,7 @@ use crate::wording::{Timed, TimerWords};
 use coordinator::Coordinator;
 use participant::Participant;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "three-phase",
     gloss: words::GLOSS,
@@ -87,7 +87,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("three-phase.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// How long a coordinator waits for the banks.
 const ANSWER_TIMEOUT: Span = Span::s(3);

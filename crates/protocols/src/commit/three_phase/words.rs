@@ -9,4 +9,4 @@ pub(super) const GLOSS: Text = Text::new(
     "提交之前，先让每家银行都知道大家已经承诺。这样即使协调者崩溃，银行也能自行完成；但网络分区时会出错。",
 );
 
-pub const NOTES: Notes = notes!("commit/three_phase");
+pub(crate) const NOTES: Notes = notes!("commit/three_phase");

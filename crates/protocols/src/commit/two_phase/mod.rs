@@ -51,9 +51,9 @@
 //! writes in a transfer; the read-only transaction is the audit ([`audit`](super::audit)). Logs are never truncated, so
 //! a bank can always tell what became of a transaction.
 
-pub mod coordinator;
+pub(crate) mod coordinator;
 mod lock_free_audit;
-pub mod subordinate;
+pub(crate) mod subordinate;
 mod wire;
 mod words;
 
@@ -73,7 +73,7 @@ use coordinator::Coordinator;
 use lock_free_audit::LockFreeAuditor;
 use subordinate::Subordinate;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "two-phase",
     gloss: words::GLOSS,
@@ -120,7 +120,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("two-phase.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// How long the coordinator waits for votes, and at first for acknowledgements.
 const VOTE_TIMEOUT: Span = Span::s(3);

@@ -203,4 +203,4 @@ pub(super) const AUDIT_READS: Switch = Switch {
     ],
 };
 
-pub const NOTES: Notes = notes!("commit/two_phase");
+pub(crate) const NOTES: Notes = notes!("commit/two_phase");

@@ -15,7 +15,7 @@ use crate::{Glance, Row};
 /// The delay between the auditor's start and its first audit.
 const FIRST: Span = Span::ms(1);
 
-pub struct Auditor {
+pub(crate) struct Auditor {
     pub locks: TwoLocks,
     pub audits: u32,
 }

@@ -23,7 +23,7 @@ struct LockRequest {
 }
 
 /// The node that runs an account's lock manager.
-pub struct Vault {
+pub(crate) struct Vault {
     pub account: Account,
     pub policy: Policy,
 }
@@ -85,7 +85,7 @@ impl Actor for Vault {
 
 /// A lock manager's state, all of which is on disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Manager {
+pub(crate) struct Manager {
     account: Account,
     /// The latest timestamp that this manager has issued.
     latest: Stamp,

@@ -43,11 +43,11 @@
 //! loses no message in the middle. If you drop one that asks for a lock or releases it, the client
 //! notices and repeats it; if you drop one that grants a lock, it does not.
 
-pub mod auditor;
-pub mod manager;
-pub mod probe;
-pub mod transaction;
-pub mod wire;
+pub(crate) mod auditor;
+pub(crate) mod manager;
+pub(crate) mod probe;
+pub(crate) mod transaction;
+pub(crate) mod wire;
 mod words;
 
 use faultline_kernel::{NodeId, Rule, Span};
@@ -65,7 +65,7 @@ use manager::Vault;
 use transaction::{Client, LockOrder, give_back};
 use wire::{Account, Timer};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "deadlock",
     gloss: words::GLOSS,
@@ -94,10 +94,10 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("deadlock.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Policy {
+pub(crate) enum Policy {
     /// A younger transaction restarts instead of waiting for an older one.
     WaitDie,
     /// An older transaction makes a younger one restart instead of waiting for it.
@@ -110,7 +110,7 @@ pub enum Policy {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct TwoLocks {
+pub(crate) struct TwoLocks {
     policy: Policy,
     /// Whether a transaction that restarts keeps its timestamp.
     keeps_timestamp: bool,
@@ -122,7 +122,7 @@ pub struct TwoLocks {
 }
 
 impl TwoLocks {
-    pub fn of(settings: &Settings) -> TwoLocks {
+    pub(crate) fn of(settings: &Settings) -> TwoLocks {
         let policies = [
             ("wait-die", Policy::WaitDie),
             ("wound-wait", Policy::WoundWait),

@@ -14,12 +14,12 @@ use crate::ledger::PaymentId;
 use crate::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT};
 
 /// An actor that locks accounts: a worker, or the auditor.
-pub trait Transactor: Actor<Timer: From<Timer>> {}
+pub(crate) trait Transactor: Actor<Timer: From<Timer>> {}
 
 impl<A: Actor<Timer: From<Timer>>> Transactor for A {}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Client {
+pub(crate) struct Client {
     latest: Option<Txn>,
     /// The order and the timestamp of the latest transaction.
     stamp: Option<(PaymentId, Stamp)>,

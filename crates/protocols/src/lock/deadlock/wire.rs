@@ -10,14 +10,14 @@ use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_time
 
 /// An account, and its lock manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Account {
+pub(crate) enum Account {
     Alice,
     Shop,
 }
 
 impl Account {
     /// Both accounts, in the order of their lock managers among the servers.
-    pub const ALL: [Account; 2] = [Account::Alice, Account::Shop];
+    pub(crate) const ALL: [Account; 2] = [Account::Alice, Account::Shop];
 }
 
 impl fmt::Display for Account {
@@ -31,14 +31,14 @@ impl fmt::Display for Account {
 
 /// A transaction's identifier, which changes with each restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Txn {
+pub(crate) struct Txn {
     pub job: JobId,
     /// The number of this start within the job: 1 at first, and one more for each restart.
     pub beginning: u32,
 }
 
 impl Txn {
-    pub fn node(self) -> NodeId {
+    pub(crate) fn node(self) -> NodeId {
         self.job.worker
     }
 }
@@ -51,7 +51,7 @@ impl fmt::Display for Txn {
 
 /// A transaction's timestamp. A lower one is older, and no two are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Stamp(pub u32);
+pub(crate) struct Stamp(pub u32);
 
 impl fmt::Display for Stamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -61,7 +61,7 @@ impl fmt::Display for Stamp {
 
 /// A message of deadlock detection, which says that `sender` waits for `receiver`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Probe {
+pub(crate) struct Probe {
     /// The transaction that wants to know whether it waits for itself.
     pub initiator: Txn,
     pub sender: Txn,
@@ -71,7 +71,7 @@ pub struct Probe {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// Tells a lock manager that the node's earlier transactions are over. The first lock manager also
     /// replies with a timestamp.
     Begin(Txn),
@@ -162,7 +162,7 @@ impl Worded for Message {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// Fires when a transaction has finished its work on the first account.
     Visit,
     /// Fires when a waiting transaction should send probes to detect a deadlock.

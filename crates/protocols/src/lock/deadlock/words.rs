@@ -160,4 +160,4 @@ pub(super) const AUDITS: Quantity = Quantity {
     range: Range::Count { default: 0, least: 0, most: 1_000 },
 };
 
-pub const NOTES: Notes = notes!("lock/deadlock");
+pub(crate) const NOTES: Notes = notes!("lock/deadlock");

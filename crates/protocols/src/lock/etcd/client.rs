@@ -14,7 +14,7 @@ use crate::lock::ledger::Fence;
 use crate::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
-pub struct Client {
+pub(crate) struct Client {
     step: MutexStep,
     lease: Option<LeaseId>,
     /// The create revision of the client's key, or 0 until that is known.

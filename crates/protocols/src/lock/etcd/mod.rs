@@ -32,8 +32,8 @@
 //! new term. TCP loses no packet in the middle of a connection. If you drop an event, the client notices that the
 //! server has a later revision. The key's value names the holder, but the recipe does not read it.
 
-pub mod client;
-pub mod serving;
+pub(crate) mod client;
+pub(crate) mod serving;
 mod words;
 
 use faultline_kernel::services::etcd::{Done, Key, Keys, Op, Range, Request, Response, ToClient};
@@ -54,7 +54,7 @@ use crate::{Entry, Role, Row};
 use client::Client;
 use serving::Etcd;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "etcd",
     gloss: words::GLOSS,
@@ -93,7 +93,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("etcd.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 #[derive(Clone, Debug)]
 struct EtcdLock {
@@ -106,7 +106,7 @@ struct EtcdLock {
 
 /// A message between a client and etcd. A request carries a number that the client chose.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     ToServer(u32, Request),
     ToClient(ToClient),
 }
@@ -186,7 +186,7 @@ fn short_response(response: &Response) -> Text {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// Fires when the lease runs out without a confirmed renewal.
     Deadline,
     /// Fires when it is time to renew the lease.

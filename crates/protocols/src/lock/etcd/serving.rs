@@ -14,10 +14,10 @@ use crate::lock::{ORDER, cards, record, worker_of};
 use crate::wording::{Phrase, Timed, TimerWords};
 use crate::{Glance, Row};
 
-pub struct Etcd;
+pub(crate) struct Etcd;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
-pub struct Disk {
+pub(crate) struct Disk {
     state: State,
     /// The Raft term, which grows with each start of the server.
     raft_term: u64,
@@ -27,7 +27,7 @@ impl Dated for Disk {}
 
 /// The timer that fires when a lease expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Expiry(LeaseId);
+pub(crate) struct Expiry(LeaseId);
 
 impl Timed for Expiry {
     fn words(&self) -> TimerWords {

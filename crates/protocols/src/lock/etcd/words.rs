@@ -73,4 +73,4 @@ pub(super) const AFTER_WAITING: Switch = Switch {
 
 pub(super) const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);
 
-pub const NOTES: Notes = notes!("lock/etcd");
+pub(crate) const NOTES: Notes = notes!("lock/etcd");

@@ -62,7 +62,7 @@ use client::{Client, stop_renewing};
 use serving::Files;
 use wire::{FileRequest, Handle, Message};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "file",
     gloss: words::GLOSS,
@@ -105,11 +105,11 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("file.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// What a worker does about a file whose owner may be dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Steal {
+pub(crate) enum Steal {
     /// Creates the next file of the chain.
     NextGeneration,
     /// Deletes the lock file, and creates it again.

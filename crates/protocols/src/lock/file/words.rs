@@ -130,4 +130,4 @@ pub(super) const ACTIMEO: Quantity = Quantity {
     range: Range::Time { default: Span::s(60), least: Span::s(1), most: Span::s(600) },
 };
 
-pub const NOTES: Notes = notes!("lock/file");
+pub(crate) const NOTES: Notes = notes!("lock/file");

@@ -13,7 +13,7 @@ use crate::lock::worker_letter;
 
 /// A Lamport timestamp: the sender's clock value and its node. If numbers are equal, the lower node comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Stamp {
+pub(crate) struct Stamp {
     pub number: u64,
     pub node: NodeId,
 }
@@ -28,26 +28,26 @@ impl fmt::Display for Stamp {
 impl Stamp {
     /// Converts the timestamp to a fencing token that sorts the same way. The node is the last digit,
     /// since there are fewer than ten workers.
-    pub fn fence(self) -> Fence {
+    pub(crate) fn fence(self) -> Fence {
         Fence(self.number * 10 + u64::from(self.node.0))
     }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Clock(u64);
+pub(crate) struct Clock(u64);
 
 impl Dated for Clock {}
 
 impl Clock {
     /// Advances the clock for an event at `node`, and returns the event's timestamp (rule IR1).
-    pub fn tick(&mut self, node: NodeId) -> Stamp {
+    pub(crate) fn tick(&mut self, node: NodeId) -> Stamp {
         self.0 += 1;
         Stamp { number: self.0, node }
     }
 
     /// Advances the clock to a received timestamp, so that all later events get higher numbers (rule
     /// IR2). The paper also numbers the receipt; here only sent messages have numbers.
-    pub fn hear(&mut self, stamp: Stamp) {
+    pub(crate) fn hear(&mut self, stamp: Stamp) {
         self.0 = self.0.max(stamp.number);
     }
 }

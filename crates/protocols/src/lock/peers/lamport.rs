@@ -37,17 +37,17 @@ use crate::settings::{Knobs, Settings, Switch, choice, mistake};
 use crate::wording::{MessageWords, Worded, says};
 use crate::{Never, Row, actor};
 
-pub const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
+pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Lamport {
+pub(crate) struct Lamport {
     fencing: bool,
     /// Whether messages can overtake each other.
     unordered: bool,
 }
 
 impl Lamport {
-    pub fn of(settings: &Settings) -> Lamport {
+    pub(crate) fn of(settings: &Settings) -> Lamport {
         Lamport {
             fencing: settings.is_at(&FENCING, "on"),
             unordered: settings.is_at(&LINKS, "unordered"),
@@ -56,7 +56,7 @@ impl Lamport {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Client {
+pub(crate) struct Client {
     clock: Clock,
     /// All known requests, including this worker's, sorted by timestamp.
     queue: Vec<Stamp>,
@@ -67,7 +67,7 @@ pub struct Client {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// Rule 1: requests the lock.
     Request(Stamp),
     /// Rule 2: acknowledges a request.

@@ -11,11 +11,11 @@
 //! All workers know each other from the start. None joins, leaves or is declared dead, so the papers'
 //! sections on that are left out. Requests are not withdrawn, and messages are not repeated.
 
-pub mod clock;
-pub mod lamport;
+pub(crate) mod clock;
+pub(crate) mod lamport;
 pub mod maekawa;
 mod quorum;
-pub mod ricart_agrawala;
+pub(crate) mod ricart_agrawala;
 mod words;
 
 use std::fmt::Display;

@@ -48,10 +48,10 @@ use crate::settings::{Knobs, Settings, Switch, choice, mistake};
 use crate::wording::{MessageWords, Worded, says};
 use crate::{Never, Row, actor};
 
-pub const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
+pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct RicartAgrawala {
+pub(crate) struct RicartAgrawala {
     fencing: bool,
     /// Whether the lower node comes first when numbers are equal.
     breaks_ties: bool,
@@ -60,7 +60,7 @@ pub struct RicartAgrawala {
 }
 
 impl RicartAgrawala {
-    pub fn of(settings: &Settings) -> RicartAgrawala {
+    pub(crate) fn of(settings: &Settings) -> RicartAgrawala {
         RicartAgrawala {
             fencing: settings.is_at(&FENCING, "on"),
             breaks_ties: settings.is_at(&TIES, "lower-node"),
@@ -70,7 +70,7 @@ impl RicartAgrawala {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Client {
+pub(crate) struct Client {
     /// The highest request number that this worker has seen or used.
     clock: Clock,
     /// This worker's request, until it releases the lock.
@@ -82,7 +82,7 @@ pub struct Client {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     Request(Stamp),
     /// The sender lets the request go first.
     Reply {

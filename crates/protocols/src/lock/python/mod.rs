@@ -50,7 +50,7 @@ use gateway::WaitingGateway;
 use host::{FAR_AHEAD, RandomRange};
 use redis::Redis;
 use wire::Alarm;
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 use worker::Worker;
 
 /// The numeric settings. Work time and retry delay are not among them, because the program decides those.
@@ -64,7 +64,7 @@ static SWITCHES: [Switch; 8] =
 static OWN_LAWS: [Law; 6] =
     [LAWS[0], LAWS[2], LAWS[3], LAWS[4], LAWS[5], Law::EVERY_LINE_IS_SIMULATED];
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "python",
     gloss: words::WORKER,

@@ -10,7 +10,7 @@ pub(super) const WORKER: Text = Text::new(
     "你自己的 Python：贴上支付订单的函数，连同外面那层锁。每个 worker 都会运行它，和模拟的 Redis、银行通信。",
 );
 
-pub const NOTES: Notes = notes!("lock/python");
+pub(crate) const NOTES: Notes = notes!("lock/python");
 
 pub(super) const RESETS_TAKE_A_SECOND: Assumption = Assumption {
     with: &["no-answer reset"],

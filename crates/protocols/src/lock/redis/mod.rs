@@ -50,7 +50,7 @@ use crate::settings::{Knobs, Settings};
 use crate::weakness::{Remedy, SpotFault, weakness};
 use crate::{Entry, Role, Row};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "redis",
     gloss: words::LOCK,
@@ -95,7 +95,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("redis.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// A lock that is one key in a single Redis server.
 #[derive(Clone, Debug)]

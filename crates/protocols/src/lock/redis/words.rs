@@ -133,4 +133,4 @@ pub(super) const RESULT: Switch = Switch {
 
 pub(super) const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);
 
-pub const NOTES: Notes = notes!("lock/redis");
+pub(crate) const NOTES: Notes = notes!("lock/redis");

@@ -41,7 +41,7 @@ use monitor::Monitor;
 use release::{Unconfirmed, on_unlock_timeout, release_again};
 use wire::{Message, SERVERS};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "redis-failover",
     gloss: words::FAILOVER,
@@ -93,7 +93,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("redis-failover.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// The monitor's index among the servers.
 const MONITOR: u8 = 2;

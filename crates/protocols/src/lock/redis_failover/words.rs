@@ -74,4 +74,4 @@ pub(super) const DOWN_AFTER: Quantity = Quantity {
     range: Range::Time { default: Span::s(5), least: Span::ms(100), most: Span::s(600) },
 };
 
-pub const NOTES: Notes = notes!("lock/redis_failover");
+pub(crate) const NOTES: Notes = notes!("lock/redis_failover");

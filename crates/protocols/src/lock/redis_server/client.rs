@@ -11,16 +11,17 @@ use crate::lock::ledger::Fence;
 use crate::lock::timers::Timer;
 use crate::lock::{Cx, IGNORED, Job, Lock, Progress, REPLY_TIMEOUT, third_of};
 
-pub const WAITS_FOR_REDIS: Text = Text::new("waits for Redis’ reply about", "在等 Redis 响应");
+pub(crate) const WAITS_FOR_REDIS: Text =
+    Text::new("waits for Redis’ reply about", "在等 Redis 响应");
 
 /// A lock that has the shared timer type, and so can use this module's client.
-pub trait InRedis: Lock<Timer = Timer> {}
+pub(crate) trait InRedis: Lock<Timer = Timer> {}
 
 impl<L: Lock<Timer = Timer>> InRedis for L {}
 
 /// The client's state. Connection numbers can restart at 0, because requests also carry the attempt's number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Client {
+pub(crate) struct Client {
     pub waits_for: Option<Ask>,
     pub connection: u8,
     /// The index, from 0, of the server that the client believes to be the master.
@@ -29,11 +30,11 @@ pub struct Client {
 
 impl Client {
     /// Sends a request to the master and waits for the reply.
-    pub fn ask(&mut self, job: Job, ask: Ask, request: Request, cx: &mut Cx<impl InRedis>) {
+    pub(crate) fn ask(&mut self, job: Job, ask: Ask, request: Request, cx: &mut Cx<impl InRedis>) {
         self.ask_server(self.master, job, ask, request, cx);
     }
 
-    pub fn ask_server(
+    pub(crate) fn ask_server(
         &mut self,
         server: u8,
         job: Job,
@@ -61,7 +62,7 @@ impl Client {
 
     /// Accepts the reply to `call` if the client is waiting for it: stops waiting, and returns the
     /// attempt. Returns `None` for any other reply.
-    pub fn hears(
+    pub(crate) fn hears(
         &mut self,
         job: Option<Job>,
         call: Call,
@@ -76,7 +77,7 @@ impl Client {
         Some(job)
     }
 
-    pub fn glance(&self) -> Vec<Row> {
+    pub(crate) fn glance(&self) -> Vec<Row> {
         let word = |ask| match ask {
             Ask::Master | Ask::NewMaster => Text::new("which server is the master", "谁是主节点"),
             Ask::Lock | Ask::Hold => Text::new("the lock", "锁的申请"),
@@ -94,7 +95,7 @@ impl Client {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Acquire {
+pub(crate) enum Acquire {
     /// `SET key token NX PX lease`, or the script that also draws a fencing token.
     SetNxPx,
     /// `SETNX key token`, then `EXPIRE key lease`.
@@ -103,7 +104,7 @@ pub enum Acquire {
 
 /// The settings of a lock that is a Redis key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct KeyLock {
+pub(crate) struct KeyLock {
     pub acquire: Acquire,
     /// Whether a release first checks that the lock is still the client's own.
     pub compares: bool,
@@ -116,7 +117,7 @@ pub struct KeyLock {
 
 impl KeyLock {
     /// Asks for the lock with one command, `SETNX` or `SET … NX PX`, or with the script.
-    pub fn ask_for_lock(&self, client: &mut Client, job: Job, cx: &mut Cx<impl InRedis>) {
+    pub(crate) fn ask_for_lock(&self, client: &mut Client, job: Job, cx: &mut Cx<impl InRedis>) {
         let (lock, token, lease) = (lock_key(job.order), job.id, self.lease.as_ms());
         let request = match (self.acquire, self.fencing) {
             // Mistake: the key has no expiry until a second request arrives, and a crash in between leaves it for ever.
@@ -136,7 +137,7 @@ impl KeyLock {
         client.ask(job, Ask::Lock, request, cx);
     }
 
-    pub fn on_reply(
+    pub(crate) fn on_reply(
         &self,
         client: &mut Client,
         job: Job,
@@ -154,7 +155,7 @@ impl KeyLock {
         }
     }
 
-    pub fn on_lock_reply(
+    pub(crate) fn on_lock_reply(
         &self,
         client: &mut Client,
         job: Job,
@@ -179,7 +180,7 @@ impl KeyLock {
 
     /// Returns the fencing token in a reply, if fencing is on. A reply without a number gives 0, which is
     /// older than any real token.
-    pub fn fence(&self, reply: &Reply) -> Option<Fence> {
+    pub(crate) fn fence(&self, reply: &Reply) -> Option<Fence> {
         let token = if let Reply::Integer(token) = reply { *token } else { 0 };
         self.fencing.then_some(Fence(token.unsigned_abs()))
     }
@@ -210,7 +211,7 @@ impl KeyLock {
         Progress::Pending
     }
 
-    pub fn granted(&self, fence: Option<Fence>, cx: &mut Cx<impl InRedis>) -> Progress {
+    pub(crate) fn granted(&self, fence: Option<Fence>, cx: &mut Cx<impl InRedis>) -> Progress {
         if self.watchdog {
             cx.set_timer(Timer::Watchdog, third_of(self.lease));
         }
@@ -220,7 +221,7 @@ impl KeyLock {
         }
     }
 
-    pub fn on_timer(
+    pub(crate) fn on_timer(
         &self,
         client: &mut Client,
         job: Option<Job>,
@@ -235,7 +236,7 @@ impl KeyLock {
     }
 
     /// Asks Redis to reset the lease to its full length. The watchdog does this after each third of the lease.
-    pub fn renew(&self, client: &mut Client, job: Job, cx: &mut Cx<impl InRedis>) {
+    pub(crate) fn renew(&self, client: &mut Client, job: Job, cx: &mut Cx<impl InRedis>) {
         if client.waits_for == Some(Ask::HOLDER) {
             // The connection is in use, so the watchdog misses its turn.
             cx.set_timer(Timer::Watchdog, third_of(self.lease));
@@ -272,7 +273,11 @@ impl KeyLock {
     }
 
     /// Gives up a request that Redis has not answered. The client cannot know whether it was executed.
-    pub fn on_reply_timeout(&self, client: &mut Client, cx: &mut Cx<impl InRedis>) -> Progress {
+    pub(crate) fn on_reply_timeout(
+        &self,
+        client: &mut Client,
+        cx: &mut Cx<impl InRedis>,
+    ) -> Progress {
         cx.cancel_timer(Timer::SinceAsked);
         client.connection = client.connection.wrapping_add(1);
         match client.waits_for.take() {
@@ -281,7 +286,7 @@ impl KeyLock {
         }
     }
 
-    pub fn give_back(&self, client: &mut Client, job: Job, cx: &mut Cx<impl InRedis>) {
+    pub(crate) fn give_back(&self, client: &mut Client, job: Job, cx: &mut Cx<impl InRedis>) {
         let call = Call { job: job.id, connection: client.connection, ask: Ask::Release };
         let master = cx.server(client.master);
         *client = Client::default();
@@ -300,19 +305,23 @@ impl KeyLock {
 }
 
 /// Builds the request that deletes the lock only if `job` still holds it.
-pub fn delete_own(job: Job) -> Request {
+pub(crate) fn delete_own(job: Job) -> Request {
     let (lock, token) = (lock_key(job.order), job.id.to_string());
     Request::eval(Script::CompareAndDelete, &[lock.into()], &[token.into()])
 }
 
 /// Handles a reply that the client is not waiting for. If it answers a release, records the result.
-pub fn on_late_reply(call: Call, reply: &Reply, cx: &mut Cx<impl InRedis>) -> (Rule, Progress) {
+pub(crate) fn on_late_reply(
+    call: Call,
+    reply: &Reply,
+    cx: &mut Cx<impl InRedis>,
+) -> (Rule, Progress) {
     if call.ask == Ask::Release {
         cx.happens(RELEASE.ended(call.job.number, is_granted(reply)));
     }
     IGNORED
 }
 
-pub fn is_granted(reply: &Reply) -> bool {
+pub(crate) fn is_granted(reply: &Reply) -> bool {
     !matches!(reply, Reply::Bulk(None) | Reply::Integer(0) | Reply::Error(_))
 }

@@ -17,17 +17,17 @@ use crate::card::Card;
 use crate::ledger::Score;
 use crate::{Glance, Row};
 pub(super) use card::card;
-pub use client::{
-    Acquire, Client, InRedis, KeyLock, WAITS_FOR_REDIS, delete_own, is_granted, on_late_reply,
+pub(crate) use client::{
+    Acquire, Client, KeyLock, WAITS_FOR_REDIS, delete_own, is_granted, on_late_reply,
 };
-pub use stored::{
+pub(crate) use stored::{
     Durability, FSYNC_ALWAYS, FSYNC_EVERYSEC, FSYNC_NO, NO_FILE, PERSISTENCE, Persistence, Stored,
 };
-pub use wire::{Ask, Call, Message, Timer, hold, lock_key};
+pub(crate) use wire::{Ask, Call, Message, Timer, hold, lock_key};
 
 /// A standalone Redis server, without replication.
 #[derive(Clone, Copy, Debug)]
-pub struct Server {
+pub(crate) struct Server {
     pub persistence: Persistence,
     /// The clock that measures times to live. Real Redis uses the wall clock.
     pub clock: Clock,
@@ -128,12 +128,12 @@ fn keep_away() {}
 fn rejoin() {}
 
 /// Syncs the append-only file, which makes all earlier writes durable.
-pub fn fsync(cx: &mut Cx<impl RedisNode>) {
+pub(crate) fn fsync(cx: &mut Cx<impl RedisNode>) {
     cx.sync();
 }
 
 /// Writes changes to the append-only file, if there is one. `stored` returns the file's new contents.
-pub fn append<A: RedisNode>(
+pub(crate) fn append<A: RedisNode>(
     persistence: Persistence,
     effects: &Effects,
     stored: impl FnOnce(&Cx<A>) -> Stored,
@@ -155,7 +155,7 @@ pub fn append<A: RedisNode>(
 }
 
 /// Returns the clock that `timer` runs on. Redis measures times to live by the wall clock.
-pub fn clock(timer: &Timer) -> Clock {
+pub(crate) fn clock(timer: &Timer) -> Clock {
     match timer {
         Timer::Expiry(_) => Clock::Wall,
         _ => Clock::Monotonic,
@@ -163,13 +163,13 @@ pub fn clock(timer: &Timer) -> Clock {
 }
 
 /// A node that runs a Redis server.
-pub trait RedisNode: Actor<Disk = Stored, Timer = Timer> {}
+pub(crate) trait RedisNode: Actor<Disk = Stored, Timer = Timer> {}
 
 impl<A: Actor<Disk = Stored, Timer = Timer>> RedisNode for A {}
 
 /// What Redis keeps in memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Redis {
+pub(crate) struct Redis {
     pub keyspace: Keyspace,
     /// Whether this server is a replica, whose data only its master may change.
     pub is_replica: bool,
@@ -180,14 +180,14 @@ pub struct Redis {
 
 impl Redis {
     /// Starts Redis with the data on `disk`. A key whose time to live ended while Redis was down expires at once.
-    pub fn start(disk: &Stored, cx: &mut Cx<impl RedisNode>) -> Redis {
+    pub(crate) fn start(disk: &Stored, cx: &mut Cx<impl RedisNode>) -> Redis {
         let mut redis = Redis::default();
         redis.load(disk, cx);
         redis
     }
 
     /// Replaces all keys.
-    pub fn load(&mut self, stored: &Stored, cx: &mut Cx<impl RedisNode>) {
+    pub(crate) fn load(&mut self, stored: &Stored, cx: &mut Cx<impl RedisNode>) {
         for (key, _) in self.keyspace.iter() {
             cx.cancel_timer(Timer::Expiry(key.clone()));
         }
@@ -198,7 +198,7 @@ impl Redis {
     }
 
     /// Executes a request, and writes its changes to the append-only file.
-    pub fn perform(
+    pub(crate) fn perform(
         &mut self,
         persistence: Persistence,
         request: &Request,
@@ -213,7 +213,7 @@ impl Redis {
     }
 
     /// Deletes a key whose time to live is over. Returns what that changed.
-    pub fn expire_key(
+    pub(crate) fn expire_key(
         &mut self,
         persistence: Persistence,
         key: &Key,
@@ -229,12 +229,17 @@ impl Redis {
         effects
     }
 
-    pub fn append(&self, persistence: Persistence, effects: &Effects, cx: &mut Cx<impl RedisNode>) {
+    pub(crate) fn append(
+        &self,
+        persistence: Persistence,
+        effects: &Effects,
+        cx: &mut Cx<impl RedisNode>,
+    ) {
         append(persistence, effects, |cx| self.stored(cx), cx);
     }
 
     /// Returns what the disk would hold if everything were written now.
-    pub fn stored(&self, cx: &Cx<impl RedisNode>) -> Stored {
+    pub(crate) fn stored(&self, cx: &Cx<impl RedisNode>) -> Stored {
         let left = |key: &Key| {
             let left = cx.remaining(Timer::Expiry(key.clone()));
             left.or_else(|| self.due.contains(key).then_some(Span::ZERO))
@@ -242,11 +247,11 @@ impl Redis {
         Stored { began: true, follows: self.is_replica, ..Stored::of(&self.keyspace, left) }
     }
 
-    pub fn holder(&self) -> Option<NodeId> {
+    pub(crate) fn holder(&self) -> Option<NodeId> {
         holder(&self.keyspace)
     }
 
-    pub fn glance(&self, node: &Seen<impl RedisNode>) -> Vec<Row> {
+    pub(crate) fn glance(&self, node: &Seen<impl RedisNode>) -> Vec<Row> {
         stored::rows(&self.keyspace, |key| node.remaining(&Timer::Expiry(key.clone())))
     }
 }
@@ -258,7 +263,7 @@ fn holder(keyspace: &Keyspace) -> Option<NodeId> {
 }
 
 /// An adapter that keeps the deadlines of keys as the node's timers.
-pub struct Expiries<'c, 'a, 'w, A> {
+pub(crate) struct Expiries<'c, 'a, 'w, A> {
     pub cx: &'c mut Cx<'a, 'w, A>,
     pub due: &'c mut Vec<Key>,
 }

@@ -14,10 +14,10 @@ use crate::wording::Phrase;
 
 /// Whether Redis keeps an append-only file, and when that is durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Persistence(Option<Appendfsync>);
+pub(crate) struct Persistence(Option<Appendfsync>);
 
 impl Persistence {
-    pub fn of(settings: &Settings) -> Persistence {
+    pub(crate) fn of(settings: &Settings) -> Persistence {
         Persistence(match settings.choice_of(&PERSISTENCE) {
             "fsync-always" => Some(Appendfsync::Always),
             "fsync-everysec" => Some(Appendfsync::Everysec),
@@ -28,14 +28,14 @@ impl Persistence {
 
     /// Returns the part of `stored` that is written to disk. Without an append-only file, that is only
     /// the configuration.
-    pub fn kept(self, stored: Stored) -> Stored {
+    pub(crate) fn kept(self, stored: Stored) -> Stored {
         match self.0 {
             Some(_) => stored,
             None => Stored { keyspace: Keyspace::default(), dates: Vec::new(), ..stored },
         }
     }
 
-    pub fn durability(self) -> Option<Durability> {
+    pub(crate) fn durability(self) -> Option<Durability> {
         Some(match self.0?.delay_ms() {
             None => Durability::AtOnce,
             Some(ms) => Durability::Within(Span::ms(ms)),
@@ -45,14 +45,14 @@ impl Persistence {
 
 /// When a written change becomes durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Durability {
+pub(crate) enum Durability {
     /// The change is synced before the reply is sent.
     AtOnce,
     Within(Span),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Stored {
+pub(crate) struct Stored {
     /// Whether the server has run before.
     pub began: bool,
     /// Whether the configuration makes this server a replica of the other one.
@@ -64,13 +64,13 @@ pub struct Stored {
 
 impl Stored {
     /// Takes a snapshot of `keyspace`. `left` returns a key's remaining time to live.
-    pub fn of(keyspace: &Keyspace, left: impl Fn(&Key) -> Option<Span>) -> Stored {
+    pub(crate) fn of(keyspace: &Keyspace, left: impl Fn(&Key) -> Option<Span>) -> Stored {
         let dated = |(key, _): (&Key, _)| Some((key.clone(), Countdown::of(left(key)?)));
         let dates = keyspace.iter().filter_map(dated).collect();
         Stored { keyspace: keyspace.clone(), dates, ..Stored::default() }
     }
 
-    pub fn deadlines(&self) -> impl Iterator<Item = (&Key, Span)> {
+    pub(crate) fn deadlines(&self) -> impl Iterator<Item = (&Key, Span)> {
         self.dates.iter().map(|(key, left)| (key, left.local()))
     }
 
@@ -79,7 +79,7 @@ impl Stored {
         self.dates.iter().find(|(dated, _)| dated == key).map(|(_, left)| left.local())
     }
 
-    pub fn glance(&self) -> Vec<Row> {
+    pub(crate) fn glance(&self) -> Vec<Row> {
         rows(&self.keyspace, |key| self.left(key))
     }
 }
@@ -109,7 +109,7 @@ pub(super) fn rows(keyspace: &Keyspace, left: impl Fn(&Key) -> Option<Span>) -> 
     keys.collect()
 }
 
-pub const PERSISTENCE: Switch = Switch {
+pub(crate) const PERSISTENCE: Switch = Switch {
     name: "persistence",
     title: Text::new("Redis’ append-only file", "AOF 持久化"),
     gloss: Text::new(
@@ -120,7 +120,7 @@ pub const PERSISTENCE: Switch = Switch {
     values: &[NO_FILE, FSYNC_NO, FSYNC_EVERYSEC, FSYNC_ALWAYS],
 };
 
-pub const NO_FILE: Choice = choice(
+pub(crate) const NO_FILE: Choice = choice(
     "off",
     Text::new("off", "关闭"),
     Text::new(
@@ -129,7 +129,7 @@ pub const NO_FILE: Choice = choice(
     ),
 );
 
-pub const FSYNC_NO: Choice = choice(
+pub(crate) const FSYNC_NO: Choice = choice(
     "fsync-no",
     Text::new("when the system flushes", "由操作系统落盘"),
     Text::new(
@@ -138,7 +138,7 @@ pub const FSYNC_NO: Choice = choice(
     ),
 );
 
-pub const FSYNC_EVERYSEC: Choice = choice(
+pub(crate) const FSYNC_EVERYSEC: Choice = choice(
     "fsync-everysec",
     Text::new("every second", "每秒落盘"),
     Text::new(
@@ -147,7 +147,7 @@ pub const FSYNC_EVERYSEC: Choice = choice(
     ),
 );
 
-pub const FSYNC_ALWAYS: Choice = choice(
+pub(crate) const FSYNC_ALWAYS: Choice = choice(
     "fsync-always",
     Text::new("before every reply", "先落盘再响应"),
     Text::new(

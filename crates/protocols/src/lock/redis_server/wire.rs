@@ -12,7 +12,7 @@ use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
 
 /// The purpose of a client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Ask {
+pub(crate) enum Ask {
     /// Asks the monitor which server is the master.
     Master,
     /// Asks for the master again, because a renewal failed at the previous one.
@@ -38,7 +38,7 @@ pub enum Ask {
 
 /// The identifier that matches a reply to its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Call {
+pub(crate) struct Call {
     pub job: JobId,
     /// The connection's number within the attempt, from 0.
     pub connection: u8,
@@ -46,7 +46,7 @@ pub struct Call {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     Request {
         call: Call,
         request: Request,
@@ -120,7 +120,7 @@ fn on_one_line(reply: &Reply) -> String {
 /// granted, and otherwise `Err` with the remaining time of the holder's lease.
 ///
 /// A lock without a lease, whose `PTTL` is -1, lasts until it is released. An error reply is never a grant.
-pub fn hold(reply: &Reply) -> Result<Option<Fence>, Span> {
+pub(crate) fn hold(reply: &Reply) -> Result<Option<Fence>, Span> {
     let taken = |left: i64| Err(u64::try_from(left).map_or(Span::LONGEST, Span::ms));
     match reply {
         Reply::Bulk(None) => Ok(None),
@@ -224,7 +224,7 @@ fn is_script(request: &Request) -> bool {
 
 /// A timer of a Redis server or of the failover monitor.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// Fires when the key's time to live ends.
     Expiry(Key),
     /// Fires when it is time to sync the append-only file.
@@ -276,7 +276,7 @@ impl Timed for Timer {
     }
 }
 
-pub fn lock_key(order: PaymentId) -> String {
+pub(crate) fn lock_key(order: PaymentId) -> String {
     format!("lock:order:{order}")
 }
 

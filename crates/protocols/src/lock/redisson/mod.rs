@@ -50,7 +50,7 @@ use crate::settings::Knobs;
 use crate::weakness::{SpotFault, weakness};
 use crate::{Entry, Role, Row};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "redisson",
     gloss: words::RLOCK,
@@ -92,7 +92,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("redisson.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// The maximum number of retries of a request: Redisson's `retryAttempts`.
 const MOST_REPEATS: u8 = 3;
@@ -112,7 +112,7 @@ struct Redisson {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Client {
+pub(crate) struct Client {
     asked: redis_server::Client,
     /// The number of retries of the current request so far.
     repeats: u8,

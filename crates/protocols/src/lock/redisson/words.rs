@@ -72,4 +72,4 @@ pub(super) const RENEWS_UNTIL: Switch = Switch {
 
 pub(super) const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);
 
-pub const NOTES: Notes = notes!("lock/redisson");
+pub(crate) const NOTES: Notes = notes!("lock/redisson");

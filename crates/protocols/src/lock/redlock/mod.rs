@@ -45,7 +45,7 @@ use crate::settings::Knobs;
 use crate::weakness::{SpotFault, weakness};
 use crate::{Entry, Role, Row};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "redlock",
     gloss: words::REDLOCK,
@@ -85,7 +85,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("redlock.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// How long a client waits for the masters: the upper end of the manual's example for a lease of 10 s.
 const ROUND_TIMEOUT: Span = Span::ms(50);
@@ -97,7 +97,7 @@ struct Redlock {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Client {
+pub(crate) struct Client {
     is_asking: bool,
     connection: u8,
     granted: u8,

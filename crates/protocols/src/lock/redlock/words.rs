@@ -78,4 +78,4 @@ pub(super) const MASTERS: Quantity = Quantity {
     range: Range::Count { default: 5, least: 3, most: 5 },
 };
 
-pub const NOTES: Notes = notes!("lock/redlock");
+pub(crate) const NOTES: Notes = notes!("lock/redlock");

@@ -14,9 +14,9 @@
 //! Committed data survives a crash of the server; sessions and their transactions do not.
 
 mod client;
-pub mod optimistic;
-pub mod pessimistic;
-pub mod row;
+pub(crate) mod optimistic;
+pub(crate) mod pessimistic;
+pub(crate) mod row;
 mod serving;
 mod words;
 
@@ -41,7 +41,7 @@ use pessimistic::PessimisticLock;
 use row::{RowLock, stop_renewing};
 use serving::{Limits, Server};
 
-pub static ENTRIES: &[Entry] = &[
+pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,
         id: "row",
@@ -150,7 +150,7 @@ const CROSSING_LOCKS: &str = "at 0s submit order 42
 when database grants cut worker-a -> database 2s
 play until 3s";
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 type Cx<'a, 'w> = super::Cx<'a, 'w, DatabaseLock>;
 
@@ -171,7 +171,7 @@ fn open(settings: &Settings, lock: DatabaseLock) -> Simulation {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Ask {
+pub(crate) enum Ask {
     Begin,
     Lock,
     /// Reads the lock's row.
@@ -204,14 +204,14 @@ impl Ask {
 
 /// A connection's identifier, shared by the client and the server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Connection {
+pub(crate) struct Connection {
     pub job: JobId,
     /// The connection's number within the attempt, from 0.
     pub number: u8,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     /// Opens a new connection.
     Connect(Connection),
     Request {

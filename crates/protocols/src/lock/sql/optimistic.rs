@@ -29,16 +29,16 @@ use crate::lock::timers::Timer;
 use crate::lock::{Job, ORDER, Progress, REPLY_TIMEOUT, WORKLOAD};
 use crate::settings::{Quantity, Settings, Switch, choice, mistake};
 
-pub const QUANTITIES: [Quantity; 5] = WORKLOAD;
+pub(crate) const QUANTITIES: [Quantity; 5] = WORKLOAD;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct OptimisticVersion {
+pub(crate) struct OptimisticVersion {
     /// Whether a write checks the version.
     checks: bool,
 }
 
 impl OptimisticVersion {
-    pub fn of(settings: &Settings) -> OptimisticVersion {
+    pub(crate) fn of(settings: &Settings) -> OptimisticVersion {
         OptimisticVersion { checks: settings.is_at(&CHECK, "on") }
     }
 }
@@ -136,7 +136,7 @@ fn holder(database: &Database) -> Option<NodeId> {
     super::marked(database.tables().first()?.committed().next()?.get(1)?)
 }
 
-pub const SWITCHES: [Switch; 1] = [CHECK];
+pub(crate) const SWITCHES: [Switch; 1] = [CHECK];
 
 pub(super) const CHECK: Switch = Switch {
     name: "check",

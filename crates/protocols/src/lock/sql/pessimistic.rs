@@ -44,14 +44,14 @@ use crate::settings::{Quantity, Range, Settings, Switch, choice, mistake};
 const CUSTOMER: &str = "alice";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Token {
+pub(crate) enum Token {
     Sequence,
     RowVersion,
     Off,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct PessimisticLock {
+pub(crate) struct PessimisticLock {
     token: Token,
     /// How long the server keeps an idle transaction open, or `None` for no limit.
     idle: Option<Span>,
@@ -61,7 +61,7 @@ pub struct PessimisticLock {
 }
 
 impl PessimisticLock {
-    pub fn of(settings: &Settings) -> PessimisticLock {
+    pub(crate) fn of(settings: &Settings) -> PessimisticLock {
         PessimisticLock {
             token: if settings.is_at(&TOKEN, "sequence") {
                 Token::Sequence
@@ -224,7 +224,7 @@ fn holder(database: &Database) -> Option<NodeId> {
     u8::try_from(session.0).ok().map(NodeId)
 }
 
-pub const SWITCHES: [Switch; 4] = [TOKEN, IDLE, LOCK_ORDER, DETECTION];
+pub(crate) const SWITCHES: [Switch; 4] = [TOKEN, IDLE, LOCK_ORDER, DETECTION];
 
 pub(super) const TOKEN: Switch = Switch {
     name: "token",
@@ -338,7 +338,7 @@ const DETECTION: Switch = Switch {
     ],
 };
 
-pub const QUANTITIES: [Quantity; 7] = with_workload([IDLE_TIMEOUT, LOCK_TIMEOUT]);
+pub(crate) const QUANTITIES: [Quantity; 7] = with_workload([IDLE_TIMEOUT, LOCK_TIMEOUT]);
 
 const IDLE_TIMEOUT: Quantity = Quantity {
     name: "idle-timeout",

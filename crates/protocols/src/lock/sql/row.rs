@@ -43,7 +43,7 @@ use crate::settings::{Quantity, Settings, Switch, choice, mistake};
 
 /// What a worker does about a row whose owner may be dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum TakeOver {
+pub(crate) enum TakeOver {
     /// Updates the row, if it has not changed.
     ConditionalUpdate,
     /// Deletes the row, and inserts it again.
@@ -52,7 +52,7 @@ pub enum TakeOver {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct RowLock {
+pub(crate) struct RowLock {
     unique_key: bool,
     take_over: TakeOver,
     /// Whether a release finds the row by the time at which the lock was taken, not by its owner.
@@ -65,7 +65,7 @@ pub struct RowLock {
 }
 
 impl RowLock {
-    pub fn of(settings: &Settings) -> RowLock {
+    pub(crate) fn of(settings: &Settings) -> RowLock {
         let lease = settings.time_of(&LEASE);
         RowLock {
             unique_key: settings.is_at(&UNIQUE_KEY, "on"),
@@ -292,7 +292,8 @@ fn holder(database: &Database) -> Option<NodeId> {
     super::marked(row.get(1)?)
 }
 
-pub const SWITCHES: [Switch; 6] = [FENCING, KEY, UNIQUE_KEY, TAKE_OVER, RELEASE_BY, WATCHDOG];
+pub(crate) const SWITCHES: [Switch; 6] =
+    [FENCING, KEY, UNIQUE_KEY, TAKE_OVER, RELEASE_BY, WATCHDOG];
 
 const UNIQUE_KEY: Switch = Switch {
     name: "unique-key",
@@ -382,4 +383,4 @@ const RELEASE_BY: Switch = Switch {
     ],
 };
 
-pub const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);
+pub(crate) const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);

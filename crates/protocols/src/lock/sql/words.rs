@@ -22,4 +22,4 @@ pub(super) const OPTIMISTIC: Text = Text::new(
     "谁也不用等锁。只有版本号仍是读到的那个，写入才成功，所以后写的一方会发现冲突。",
 );
 
-pub const NOTES: Notes = notes!("lock/sql");
+pub(crate) const NOTES: Notes = notes!("lock/sql");

@@ -20,10 +20,10 @@ use crate::lock::ledger::Fence;
 use crate::lock::{FENCING, Job, KEY, Progress};
 use crate::settings::{Knobs, Settings, Switch, choice, mistake};
 
-pub const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &QUANTITIES };
+pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &QUANTITIES };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Ephemeral {
+pub(crate) struct Ephemeral {
     deletes_any: bool,
 }
 

@@ -29,10 +29,10 @@
 //! TCP loses no packet in the middle of a connection. If you drop one, the client notices at its next
 //! ping: a reply is still missing, or the server has a later zxid, which may mean a missed event.
 
-pub mod ephemeral;
-pub mod sequential;
-pub mod serving;
-pub mod session;
+pub(crate) mod ephemeral;
+pub(crate) mod sequential;
+pub(crate) mod serving;
+pub(crate) mod session;
 mod words;
 
 use faultline_kernel::services::zookeeper::{Done, Op, Path, Reply, Request, ToClient, ToServer};
@@ -55,7 +55,7 @@ use sequential::Sequential;
 use serving::{TIMEOUTS_MS, ZooKeeper};
 use session::Client;
 
-pub static ENTRIES: &[Entry] = &[
+pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,
         id: "zookeeper-ephemeral",
@@ -114,7 +114,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
 pub(super) const STORIES: &[&str] =
     &[include_str!("zookeeper-ephemeral.story"), include_str!("zookeeper-sequential.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 /// Returns the session time-out, clamped to the range that the server grants.
 fn timeout(settings: &Settings) -> Span {
@@ -141,7 +141,7 @@ struct ZooKeeperLock {
 
 /// A packet, with the number of its connection.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Message {
+pub(crate) enum Message {
     ToServer(u32, ToServer),
     ToClient(u32, ToClient),
 }
@@ -230,7 +230,7 @@ fn short_reply(packet: &ToClient) -> Phrase {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// Fires when the client has sent nothing for a third of the session time-out.
     Ping,
     /// Fires when the client has received nothing for two thirds of the session time-out.

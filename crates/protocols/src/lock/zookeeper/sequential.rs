@@ -33,10 +33,10 @@ use crate::lock::ledger::Fence;
 use crate::lock::{FENCING, IGNORED, Job, KEY, Progress, event};
 use crate::settings::{Knobs, Settings, Switch, choice, mistake};
 
-pub const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &QUANTITIES };
+pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &QUANTITIES };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Sequential {
+pub(crate) struct Sequential {
     /// Whether a node's name says who created it.
     pub(super) guid: bool,
     /// Whether all clients watch the whole folder.

@@ -20,14 +20,14 @@ use crate::{Glance, Row};
 /// The range of session time-outs that the server grants: 2 to 20 ticks of 2 s.
 pub(super) const TIMEOUTS_MS: RangeInclusive<u32> = 4_000..=40_000;
 
-pub struct ZooKeeper {
+pub(crate) struct ZooKeeper {
     /// The folders that an operator has created.
     pub folders: Vec<Path>,
 }
 
 /// The timer that fires when a session expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Expiry(SessionId);
+pub(crate) struct Expiry(SessionId);
 
 impl Timed for Expiry {
     fn words(&self) -> TimerWords {

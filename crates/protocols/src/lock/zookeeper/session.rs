@@ -14,7 +14,7 @@ use crate::lock::{IGNORED, Job, Progress};
 const RECONNECT: Span = Span::s(1);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
-pub struct Client {
+pub(crate) struct Client {
     line: ConnectionState,
     /// The connect requests of all sessions of an attempt. A connection is identified by its request's ticket.
     connects: Connection,

@@ -35,4 +35,4 @@ pub(super) const SESSION_TIMEOUT: Quantity = Quantity {
     range: Range::Time { default: Span::s(30), least: Span::s(1), most: Span::s(600) },
 };
 
-pub const NOTES: Notes = notes!("lock/zookeeper");
+pub(crate) const NOTES: Notes = notes!("lock/zookeeper");

@@ -56,7 +56,7 @@ use crate::{Entry, Role};
 use consumer::{Acknowledge, Consumer};
 use server::Broker;
 
-pub static ENTRIES: &[Entry] = &[
+pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,
         id: "celery",
@@ -156,7 +156,7 @@ fn idle_worker(log: &EventLog<'_>) -> Option<Waste> {
 
 pub(super) const STORIES: &[&str] = &[include_str!("celery.story"), include_str!("sharing.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 fn open(settings: &Settings, keyed: bool, consumer: Consumer) -> Simulation {
     let Consumer { workload, visibility, notes_tasks, .. } = consumer;

@@ -106,4 +106,4 @@ pub(super) const PREFETCH: Quantity = Quantity {
     range: Range::Count { default: 4, least: 1, most: 9 },
 };
 
-pub const NOTES: Notes = notes!("queue/broker");
+pub(crate) const NOTES: Notes = notes!("queue/broker");

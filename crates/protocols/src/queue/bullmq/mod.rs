@@ -54,7 +54,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("bullmq.story")];
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "bullmq",
     gloss: words::LOCKED_JOBS,
@@ -63,7 +63,7 @@ pub static ENTRIES: &[Entry] = &[Entry {
     open,
 }];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {
     let lock = settings.time_of(&words::LOCK);

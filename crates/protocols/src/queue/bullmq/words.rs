@@ -47,4 +47,4 @@ pub(super) const STALLS: Quantity = Quantity {
     range: Range::Count { default: 1, least: 0, most: 9 },
 };
 
-pub const NOTES: Notes = notes!("queue/bullmq");
+pub(crate) const NOTES: Notes = notes!("queue/bullmq");

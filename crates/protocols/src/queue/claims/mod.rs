@@ -45,7 +45,7 @@ use crate::{Entry, Role};
 use server::Server;
 use wire::{Answer, Lease, Outcome, Statement};
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "claimed-jobs",
     gloss: words::CLAIMS,
@@ -76,7 +76,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("claimed-jobs.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {
     let uses_worker_clock = settings.is_at(&words::CLOCK, "worker");

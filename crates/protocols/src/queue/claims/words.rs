@@ -111,4 +111,4 @@ pub(super) const LEASE: Quantity = Quantity {
     range: Range::Time { default: Span::s(30), least: Span::s(1), most: Span::s(86_400) },
 };
 
-pub const NOTES: Notes = notes!("queue/claims");
+pub(crate) const NOTES: Notes = notes!("queue/claims");

@@ -41,7 +41,7 @@ use crate::wording::{MessageWords, Phrase, Worded, says};
 use crate::{Entry, Role};
 use server::Server;
 
-pub static ENTRIES: &[Entry] = &[Entry {
+pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "jobs-table",
     gloss: words::JOBS,
@@ -65,7 +65,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 
 pub(super) const STORIES: &[&str] = &[include_str!("jobs-table.story")];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {
     let server =

@@ -60,4 +60,4 @@ pub(super) const IDLE_TIMEOUT: Quantity = Quantity {
     range: Range::Time { default: Span::s(60), least: Span::ZERO, most: Span::s(86_400) },
 };
 
-pub const NOTES: Notes = notes!("queue/jobs");
+pub(crate) const NOTES: Notes = notes!("queue/jobs");

@@ -80,7 +80,7 @@ const LOST_TASK: Weakness = weakness(
 pub(super) const STORIES: &[&str] =
     &[include_str!("redis-list.story"), include_str!("redis-reliable.story")];
 
-pub static ENTRIES: &[Entry] = &[
+pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,
         id: "redis-list",
@@ -99,7 +99,7 @@ pub static ENTRIES: &[Entry] = &[
     },
 ];
 
-pub use words::NOTES;
+pub(crate) use words::NOTES;
 
 const WAITING: &str = "topups";
 const WORKING: &str = "working";

@@ -32,4 +32,4 @@ pub(super) const DEAD_AFTER: Quantity = Quantity {
     range: Range::Time { default: Span::s(30), least: Span::ms(100), most: Span::s(7_200) },
 };
 
-pub const NOTES: Notes = notes!("queue/redis");
+pub(crate) const NOTES: Notes = notes!("queue/redis");

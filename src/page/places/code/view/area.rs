@@ -17,7 +17,7 @@ thread_local! {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct CodeAreaProps {
+pub(crate) struct CodeAreaProps {
     /// The reference that is bound to the text area.
     pub area: NodeRef,
     /// `sql`, `python` or `script`.
@@ -34,7 +34,7 @@ pub struct CodeAreaProps {
 }
 
 #[component]
-pub fn CodeArea(props: &CodeAreaProps) -> Html {
+pub(crate) fn CodeArea(props: &CodeAreaProps) -> Html {
     use_effect_with((), |_| {
         if !IS_EDITOR_REQUESTED.replace(true) {
             // If the editor fails to load, the plain text area stays.

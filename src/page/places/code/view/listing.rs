@@ -14,11 +14,9 @@ use crate::page::places::learn::view::lesson::task;
 use crate::page::places::playground::view::faults::faults;
 use crate::page::places::playground::view::tasks::Tasks;
 use crate::page::player::hand::view::tray;
-use crate::page::player::listing::CodePanel;
 use crate::page::player::view::laws::ask;
 use crate::page::questions::row::to_settings;
 use crate::page::state::{Act, Dialog, State};
-use crate::page::widgets::context::Shell;
 use crate::page::widgets::crumb::crumb;
 use crate::page::widgets::on_click;
 

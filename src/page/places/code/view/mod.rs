@@ -1,9 +1,9 @@
 //! The components of Your code.
 
 pub(crate) mod answer;
-pub mod area;
+pub(crate) mod area;
 pub(crate) mod frame;
-pub mod listing;
+pub(crate) mod listing;
 pub(crate) mod loading;
 mod markers;
 mod misplaced;

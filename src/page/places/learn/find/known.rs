@@ -2,7 +2,7 @@
 
 use faultline_engine::words::Text;
 
-pub struct Known {
+pub(crate) struct Known {
     pub names: &'static [&'static str],
     /// The closest protocol, as `arena/protocol`.
     pub nearest: &'static str,

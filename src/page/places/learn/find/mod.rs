@@ -22,14 +22,14 @@ use faultline_lessons::chapters::Chapter;
 use faultline_lessons::reading_paths::{READING_PATHS, ReadingPath};
 use faultline_lessons::{AS_PUBLISHED, Lesson};
 
-pub use known::Known;
+pub(crate) use known::Known;
 pub(crate) use levels::find_levels;
 use query::{NormalizedText, Query};
 pub(crate) use ranking::{LessonMatch, Ranking};
 pub(crate) use topics::SYMPTOMS;
 
 #[derive(Default)]
-pub struct Found {
+pub(crate) struct Found {
     /// Products that are not simulated themselves, each with the name that matched.
     pub known: Vec<(&'static Known, &'static str)>,
     pub lessons: Vec<&'static Arc<Lesson>>,
@@ -42,7 +42,7 @@ pub struct Found {
 }
 
 /// Finds the items that match `words` in any language, and the lessons about a symptom, best match first.
-pub fn find(words: &str, lang: Lang) -> Found {
+pub(crate) fn find(words: &str, lang: Lang) -> Found {
     find_with_reasons(words, lang).0
 }
 
@@ -150,7 +150,7 @@ fn search(query: &Query, lang: Lang) -> Found {
 }
 
 impl Found {
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.known.is_empty()
             && self.lessons.is_empty()
             && self.recipes.is_empty()

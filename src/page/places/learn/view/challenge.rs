@@ -12,7 +12,7 @@ use crate::page::player::challenge::broken_at_the_end;
 use crate::page::player::say::BEGIN_AGAIN;
 use crate::page::player::settings::form::SETTINGS;
 use crate::page::player::view::laws::ask;
-use crate::page::state::{Act, Dialog, LabAct, State};
+use crate::page::state::{Act, Dialog, State};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::modal::CLOSE;
 use crate::page::widgets::on_click;
@@ -46,7 +46,7 @@ pub(super) const CHALLENGE: Text = Text::new("Challenge", "挑战");
 pub(super) const TAKE_CHALLENGE: Text =
     Text::new("You are the network: take the challenge", "由你扮演网络：接受挑战");
 
-pub fn challenge(state: &State, act: &Callback<Act>) -> Html {
+pub(crate) fn challenge(state: &State, act: &Callback<Act>) -> Html {
     let lang = state.lang;
     let Some(taken) = state.challenge_shown() else { return cure(state, act) };
     let standing = taken.standing();

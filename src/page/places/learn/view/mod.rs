@@ -2,13 +2,13 @@
 
 mod advice;
 pub(crate) mod appendix;
-pub mod challenge;
+pub(crate) mod challenge;
 mod course;
 pub(crate) mod cover;
 pub(crate) mod ending;
 pub(crate) mod finder;
 mod goal;
-pub mod lesson;
+pub(crate) mod lesson;
 pub(crate) mod list;
 pub(crate) mod map;
 pub(crate) mod progress;

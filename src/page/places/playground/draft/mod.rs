@@ -24,7 +24,7 @@ use faultline_protocols::ledger::Law;
 use super::acts::seek_result;
 use super::tasks::with_faults_by_hand;
 use crate::page::player::run::Run;
-use crate::page::questions::why::{WhyMessage, long_run};
+use crate::page::questions::why::long_run;
 use crate::page::shell::place::Place;
 use crate::page::shell::route::Route;
 use crate::page::shell::scripts;

@@ -44,7 +44,8 @@ fn one_gateway_makes_deposits_in_order_at_any_replica() {
     assert_eq!((page.charges(), page.run().index().breaks().len()), (6, 0));
     let (arena, books) = (page.run().setup().entry.arena, page.run().world().books());
     let headline = narrate::headline(Lang::En, arena, &books);
-    let [(sentence, true)] = &say::parts(Lang::En, arena, &books, &headline)[..] else {
+    let [(sentence, true)] = &say::parts_of_calls(Lang::En, arena, &[], &books, &headline)[..]
+    else {
         panic!("{headline}")
     };
     assert_eq!(sentence, "Deposit 1, 2, 3, 4, 5, 6 credited");

@@ -51,7 +51,7 @@ use crate::settings::{Knobs, Settings, Switch, choice, mistake};
 use crate::wording::{MessageWords, says};
 use crate::{Never, Row, actor};
 
-pub const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
+pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Maekawa {

@@ -1,4 +1,7 @@
-//! Reads what sessions held before parts had names and recipes were lessons.
+//! The migrations of sessions: from version 2, and from what version 3 held before parts had names and recipes were lessons.
+
+pub mod fields;
+pub(super) mod version2;
 
 use std::sync::Arc;
 

@@ -6,21 +6,23 @@ use faultline_engine::Script;
 use faultline_engine::words::Lang;
 
 use super::fields::Reader;
-use super::format::{Preferences, Record, SavedChallenge, SavedRecipe, Session, Workspace};
-use super::run::{SavedBranch, SavedLesson, SavedRun, SavedTimeline};
 use crate::page::player::pace::Speed;
+use crate::page::shell::saved::format::{
+    Preferences, Record, SavedChallenge, SavedRecipe, Session, Workspace,
+};
+use crate::page::shell::saved::run::{SavedBranch, SavedLesson, SavedRun, SavedTimeline};
 use crate::page::state::Theme;
 use crate::page::state::notice::{Part, Unreadable};
 
 /// The largest plausible number of runs. A larger count means that the text is corrupt.
 const MOST_RUNS: usize = 1_000;
 
-pub(super) fn version(text: &str) -> Option<u32> {
+pub(in crate::page::shell::saved) fn version(text: &str) -> Option<u32> {
     Reader::new(text).number()
 }
 
 /// Reads up to the first damaged field.
-pub(super) fn read(text: &str) -> Result<Session, Unreadable> {
+pub(in crate::page::shell::saved) fn read(text: &str) -> Result<Session, Unreadable> {
     let (from, mut old) = (&mut Reader::new(text), Migration::default());
     let count = old.read_head(from).ok_or(Unreadable::Text(from.position() + 1))?;
     old.runs = (0..count).map_while(|_| run(from)).collect();
