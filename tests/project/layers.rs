@@ -51,8 +51,9 @@ const LAYERS: &[(&str, &[Layer])] = &[
             ("faults", &[]),
             ("key_moments", &["faults"]),
             ("explanation", &["faults", "key_moments"]),
-            ("scene", &["breaches", "explanation", "faults", "key_moments"]),
-            ("stage", &["breaches", "scene"]),
+            ("typeset", &[]),
+            ("scene", &["breaches", "explanation", "faults", "key_moments", "typeset"]),
+            ("stage", &["breaches", "scene", "typeset"]),
         ],
     ),
     // The app's `lab` is left out: it keeps an old path to what the page draws.

@@ -12,3 +12,4 @@ pub mod key_moments;
 pub mod scene;
 #[doc(hidden)]
 pub mod stage;
+pub mod typeset;

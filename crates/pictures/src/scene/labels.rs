@@ -1,6 +1,6 @@
 //! Labels: estimating their width, shortening them, and finding free places.
-//!
-//! Widths are estimated a little too wide, so that the layout needs no browser.
+
+use crate::typeset::{advance, is_square, shortened};
 
 /// Font size, in pixels.
 pub const TEXT: f64 = 12.0;
@@ -13,8 +13,6 @@ pub(super) const APART: f64 = 1.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Face {
-    /// Monospace, for messages, rules and timers.
-    Mono,
     Sans,
     /// Bold.
     Strong,
@@ -92,48 +90,19 @@ impl Label {
     }
 }
 
+/// Estimates a text's width. Latin letters get a margin, because a saved picture may be shown in a wider font than Inter.
 pub fn width(text: &str, face: Face) -> f64 {
-    text.chars().map(|c| advance(c, face)).sum()
-}
-
-fn advance(c: char, face: Face) -> f64 {
-    if c >= '\u{2e80}' {
-        return TEXT;
-    }
-    let sans = match c {
-        'i' | 'l' | 'j' | 't' | 'f' | 'r' | ' ' | '.' | ',' | ':' | '·' => 0.38,
-        'm' | 'w' | 'M' | 'W' | '→' | '…' | '×' | '+' => 0.95,
-        _ if c.is_ascii_uppercase() => 0.72,
-        _ => 0.63,
+    let margin = if face == Face::Strong { 1.2 } else { 1.1 };
+    let widened = |letter| {
+        advance(letter, face == Face::Strong) * if is_square(letter) { 1.0 } else { margin }
     };
-    match face {
-        Face::Mono => TEXT * 0.61,
-        Face::Sans => TEXT * sans,
-        Face::Strong => TEXT * sans * 1.11,
-    }
+    TEXT * text.chars().map(widened).sum::<f64>()
 }
 
-/// Shortens a text with an ellipsis if needed.
-/// Returns `None` if fewer than two characters fit. Keeps the suffix that distinguishes nodes: `memca…-b`.
+/// Shortens a text with an ellipsis if needed. Returns `None` if fewer than two characters fit.
 pub fn shorten(text: &str, face: Face, room: f64) -> Option<String> {
-    if width(text, face) <= room {
-        return Some(text.to_string());
-    }
-    let (text, tail) = match text.rfind('-') {
-        Some(at) if at + 2 == text.len() => text.split_at(at),
-        _ => (text, ""),
-    };
-    let room = room - advance('…', face) - width(tail, face);
-    let mut used = 0.0;
-    let kept: String = text
-        .chars()
-        .take_while(|c| {
-            used += advance(*c, face);
-            used <= room
-        })
-        .collect();
-    let kept = kept.trim_end();
-    (kept.chars().count() >= 2).then(|| format!("{kept}…{tail}"))
+    let short = shortened(text, room, &|text| width(text, face));
+    (short == text || short.chars().take(2).all(|letter| letter != '…')).then_some(short)
 }
 
 /// The width of a column of [`Placer`].
@@ -192,10 +161,10 @@ mod tests {
 
     #[test]
     fn a_text_is_cut_where_the_room_ends() {
-        assert_eq!(shorten("SET lock", Face::Mono, 200.0).as_deref(), Some("SET lock"));
-        let short = shorten("POST /charges order=42", Face::Mono, 80.0).unwrap();
-        assert!(short.ends_with('…') && width(&short, Face::Mono) <= 80.0, "{short}");
-        assert_eq!(shorten("POST", Face::Mono, 12.0), None);
+        assert_eq!(shorten("SET lock", Face::Sans, 200.0).as_deref(), Some("SET lock"));
+        let short = shorten("POST /charges order=42", Face::Sans, 80.0).unwrap();
+        assert!(short.ends_with('…') && width(&short, Face::Sans) <= 80.0, "{short}");
+        assert_eq!(shorten("POST", Face::Sans, 12.0), None);
     }
 
     #[test]

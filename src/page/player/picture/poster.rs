@@ -7,6 +7,7 @@ use faultline_engine::words::Lang;
 use faultline_pictures::explanation::Explanation;
 use faultline_pictures::scene::Scene;
 use faultline_pictures::scene::labels::{Face, LINE, Label, TEXT, width};
+use faultline_pictures::typeset::wrapped;
 use yew::prelude::*;
 
 use crate::page::player::diagram::shapes::{number, px, shift, text, tone};
@@ -26,11 +27,10 @@ pub(crate) fn poster(run: &Timeline, explanation: &Rc<Explanation>, lang: Lang) 
     let (scene, factor) = Scene::of_causes(run, explanation, (WIDTH, 0.0), lang);
     let (frame, mut parts, mut y) = (scene.frame, Vec::new(), MARGIN);
     let room = frame.width - 2.0 * MARGIN;
-    let write = |class, line, x, y| text(class, &Some(Label::at(line, Face::Sans, x, y)));
-    // Balance the lines' lengths, so that no word is alone on the last line.
-    let (whole, most) = (width(&explanation.headline, Face::Strong), room * TEXT / HEADLINE);
-    let even = whole / (whole / most).ceil() + 4.0 * TEXT;
-    for line in wrapped(&explanation.headline, Face::Strong, even.min(most)) {
+    let write =
+        |class, line: &str, x, y| text(class, &Some(Label::at(line.into(), Face::Sans, x, y)));
+    let lines = |text, face, room| wrapped(text, room, usize::MAX, &|line| width(line, face));
+    for line in lines(&explanation.headline, Face::Strong, room * TEXT / HEADLINE) {
         parts.push(write("diagram-headline", line, frame.width / 2.0, y + 12.0));
         y += 24.0;
     }
@@ -47,7 +47,7 @@ pub(crate) fn poster(run: &Timeline, explanation: &Rc<Explanation>, lang: Lang) 
         let (x, mut middle) = (MARGIN + column * (nth % columns) as f64, top);
         parts
             .push(html! { <g class={tone(sentence.kind)}>{ number(nth + 1, (x + 9.5, top)) }</g> });
-        for line in wrapped(&sentence.text, Face::Sans, column - INDENT - 8.0) {
+        for line in lines(&sentence.text, Face::Sans, column - INDENT - 8.0) {
             parts.push(write("diagram-sentence", line, x + INDENT, middle));
             middle += LINE;
         }
@@ -57,21 +57,4 @@ pub(crate) fn poster(run: &Timeline, explanation: &Rc<Explanation>, lang: Lang) 
         <svg class="diagram-drawing" width={px(WIDTH)} height={px(y * factor)} viewBox={format!("0 0 {} {}", px(frame.width), px(y))}
             role="img" aria-label={explanation.headline.clone()}>{ parts }</svg>
     }
-}
-
-/// Breaks a text into lines: after a space, or before a Chinese character.
-fn wrapped(text: &str, face: Face, room: f64) -> Vec<String> {
-    let (mut lines, mut start, mut last_break) = (Vec::new(), 0, 0);
-    for (at, letter) in text.char_indices() {
-        let is_chinese = ('\u{4e00}'..='\u{9fff}').contains(&letter);
-        if text[..at].ends_with(' ') || is_chinese && !text[..at].ends_with(['“', '（']) {
-            last_break = at;
-        }
-        if last_break > start && width(&text[start..at + letter.len_utf8()], face) > room {
-            lines.push(text[start..last_break].to_owned());
-            start = last_break;
-        }
-    }
-    lines.push(text[start..].to_owned());
-    lines
 }
