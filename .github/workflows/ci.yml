@@ -34,7 +34,7 @@ jobs:
         with:
           part: ${{ matrix.part }}
       - if: matrix.part == 'page'
-        uses: mamba-org/setup-micromamba@v3 # for wasm-split, which npm's binaryen lacks
+        uses: mamba-org/setup-micromamba@v3 # for binaryen
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
