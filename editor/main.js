@@ -103,6 +103,12 @@ function enhance(area, root) {
     view.scrollDOM.scrollTop = view.lineBlockAt(changes.from).top - view.scrollDOM.clientHeight / 2;
   }
 
+  // The page's program reads a dropped file, so that the editor accepts the same encodings as every other reader.
+  function insertDropped({ detail: [insert, { x, y }] }) {
+    view.dispatch({ changes: { from: view.posAtCoords({ x, y }, false), insert }, userEvent: "input.drop" });
+    view.focus();
+  }
+
   function markTroubles() {
     view.dispatch(setDiagnostics(view.state, diagnostics(area, view.state.doc)));
   }
@@ -140,7 +146,9 @@ function enhance(area, root) {
   const observer = new MutationObserver(followAttributes);
   observer.observe(area, { attributes: true });
   followAttributes();
+  root.host.addEventListener("dropped-text", insertDropped);
   return () => {
+    root.host.removeEventListener("dropped-text", insertDropped);
     observer.disconnect();
     for (const name of Object.keys(forwarded)) delete area[name];
     closed.set(language, { state: view.state.toJSON(fields), scrollTo });

@@ -1,64 +1,129 @@
-//! Files as Windows saves them: PowerShell writes UTF-16, Notepad puts a byte order mark before UTF-8.
+//! Turns a user's file into text, in the same way on the page and on the command line.
+//!
+//! A file is UTF-8, or UTF-16 with a byte order mark, as PowerShell writes it. Nothing is guessed or replaced.
 
-/// Converts UTF-16 to UTF-8, and strips a byte order mark.
-/// Other encodings are returned unchanged, for the caller to reject.
-pub(crate) fn as_utf8(bytes: Vec<u8>) -> Vec<u8> {
-    let unit: fn([u8; 2]) -> u16 = match *bytes {
-        [0xef, 0xbb, 0xbf, ..] => return bytes[3..].to_vec(),
-        // Without a byte order mark, the zero byte of an ASCII character shows the byte order.
-        [0xff, 0xfe, ..] | [_, 0, ..] => u16::from_le_bytes,
-        [0xfe, 0xff, ..] | [0, _, ..] => u16::from_be_bytes,
-        _ => return bytes,
-    };
-    let units = bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]]));
-    let letters = char::decode_utf16(units).map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER));
-    letters.skip_while(|c| *c == '\u{feff}').collect::<String>().into_bytes()
+use faultline_engine::words::text::fill;
+use faultline_engine::words::{Lang, Text};
+use serde::{Deserialize, Serialize};
+
+/// The reason why a file has given no text. Lines are counted from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum ReadError {
+    /// The browser could not read the file.
+    Unreadable,
+    TooLarge {
+        most_mb: usize,
+    },
+    NotUtf8 {
+        line: usize,
+    },
+    NotUtf16 {
+        line: usize,
+    },
+    ZeroByte {
+        line: usize,
+    },
 }
 
-/// Decodes a file that is not UTF-8 by what its first two lines declare, as in `# -*- coding: gbk -*-` (PEP 263).
-#[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn as_declared(bytes: Vec<u8>) -> Vec<u8> {
-    if str::from_utf8(&bytes).is_ok() {
-        return bytes;
+/// Decodes a file, and drops its byte order mark.
+pub(crate) fn decode(bytes: &[u8]) -> Result<String, ReadError> {
+    let text = match bytes {
+        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
+        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
+        [0xef, 0xbb, 0xbf, rest @ ..] | rest => utf8(rest),
+    }?;
+    // English text in UTF-16 is also valid UTF-8, with a zero after each letter.
+    match text.split_once('\0') {
+        Some((before, _)) => Err(ReadError::ZeroByte { line: line_after(before.as_bytes()) }),
+        None => Ok(text),
     }
-    let head = String::from_utf8_lossy(&bytes);
-    let comments = head.lines().take(2).filter(|line| line.trim_start().starts_with('#'));
-    let mut declared = comments.filter_map(|line| {
-        let name =
-            line.split_once("coding")?.1.strip_prefix([':', '='])?.split_whitespace().next()?;
-        let name = name.to_ascii_lowercase().replace("cp936", "gbk").replace("latin-1", "latin1");
-        encoding_rs::Encoding::for_label(name.as_bytes())
-    });
-    let encoding = declared.next();
-    let text =
-        encoding.and_then(|it| it.decode_without_bom_handling_and_without_replacement(&bytes));
-    text.map(|text| text.into_owned().into_bytes()).unwrap_or(bytes)
+}
+
+fn utf8(bytes: &[u8]) -> Result<String, ReadError> {
+    let text = str::from_utf8(bytes).map(str::to_owned);
+    text.map_err(|why| ReadError::NotUtf8 { line: line_after(&bytes[..why.valid_up_to()]) })
+}
+
+fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, ReadError> {
+    let (pairs, odd_byte) = bytes.as_chunks();
+    let invalid = |before: &str| ReadError::NotUtf16 { line: line_after(before.as_bytes()) };
+    let mut text = String::new();
+    for letter in char::decode_utf16(pairs.iter().copied().map(unit)) {
+        text.push(letter.map_err(|_| invalid(&text))?);
+    }
+    if odd_byte.is_empty() { Ok(text) } else { Err(invalid(&text)) }
+}
+
+fn line_after(start: &[u8]) -> usize {
+    start.split(|byte| *byte == b'\n').count()
+}
+
+impl ReadError {
+    pub(crate) fn say(self, lang: Lang) -> String {
+        const UNREADABLE: Text = Text::new(
+            "The browser could not read that file. Copy it to this device, and open it again.",
+            "浏览器无法读取这个文件。请把它复制到本机，再打开一次。",
+        );
+        const TOO_LARGE: Text =
+            Text::new("That file is too large: the limit is {} MB.", "文件太大：上限是 {} MB。");
+        const NOT_UTF8: Text = Text::new(
+            "Line {} is not UTF-8 text. Save the file as UTF-8.",
+            "第 {} 行不是 UTF-8 编码。请把文件另存为 UTF-8。",
+        );
+        const NOT_UTF16: Text = Text::new(
+            "The file is marked as UTF-16, but line {} is damaged or cut off. Save it again as UTF-8.",
+            "文件标记为 UTF-16，但第 {} 行已损坏或不完整。请重新保存为 UTF-8。",
+        );
+        const ZERO_BYTE: Text = Text::new(
+            "Line {} has a zero byte: the file is binary, or UTF-16 without a byte order mark. Save it as UTF-8 text.",
+            "第 {} 行含有空字节：这是二进制文件，或是不带 BOM 的 UTF-16。请另存为 UTF-8 文本。",
+        );
+        let (text, number) = match self {
+            ReadError::Unreadable => return UNREADABLE.say(lang).into(),
+            ReadError::TooLarge { most_mb } => (TOO_LARGE, most_mb),
+            ReadError::NotUtf8 { line } => (NOT_UTF8, line),
+            ReadError::NotUtf16 { line } => (NOT_UTF16, line),
+            ReadError::ZeroByte { line } => (ZERO_BYTE, line),
+        };
+        fill(text.say(lang), &[number.to_string()])
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn in_utf16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+        text.encode_utf16().flat_map(bytes).collect()
+    }
+
     #[test]
-    fn every_encoding_of_windows_is_read() {
+    fn utf8_and_marked_utf16_are_read() {
         const TEXT: &str = "title 锁过期 🔒\r\nrun lock/none\r\n";
-        let units = || TEXT.encode_utf16();
-        let little: Vec<u8> = units().flat_map(u16::to_le_bytes).collect();
-        let big: Vec<u8> = units().flat_map(u16::to_be_bytes).collect();
+        let marked = format!("\u{feff}{TEXT}");
         for saved in [
             TEXT.into(),
-            [&b"\xef\xbb\xbf"[..], TEXT.as_bytes()].concat(),
-            [b"\xff\xfe", &little[..]].concat(),
-            [b"\xfe\xff", &big[..]].concat(),
-            little,
-            big,
+            in_utf16(&marked, u16::to_le_bytes),
+            in_utf16(&marked, u16::to_be_bytes),
+            marked.into(),
         ] {
-            assert_eq!(String::from_utf8(as_utf8(saved)).as_deref(), Ok(TEXT));
+            assert_eq!(decode(&saved).as_deref(), Ok(TEXT));
         }
-        assert_eq!(
-            as_utf8(b"\xcb\xf8".to_vec()),
-            b"\xcb\xf8",
-            "GB 18030 is for the reader to refuse"
-        );
+    }
+
+    #[test]
+    fn any_other_file_is_refused_with_its_cause_and_line() {
+        let marked = in_utf16("\u{feff}run\n🔒", u16::to_le_bytes);
+        for (saved, why) in [
+            (&b"# coding: gbk\n# \xcb\xf8"[..], ReadError::NotUtf8 { line: 2 }),
+            (b"\xef\xbb\xbfcaf\xe9", ReadError::NotUtf8 { line: 1 }),
+            (&marked[..marked.len() - 2], ReadError::NotUtf16 { line: 2 }),
+            (&marked[..5], ReadError::NotUtf16 { line: 1 }),
+            (&in_utf16("run", u16::to_le_bytes), ReadError::ZeroByte { line: 1 }),
+            (&in_utf16("run", u16::to_be_bytes), ReadError::ZeroByte { line: 1 }),
+            (b"\xff\xfe\0\0r\0\0\0", ReadError::ZeroByte { line: 1 }), // UTF-32
+        ] {
+            assert_eq!(decode(saved), Err(why), "{saved:?}");
+        }
     }
 }

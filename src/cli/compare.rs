@@ -12,6 +12,7 @@ use faultline_engine::{RunFault, Timeline};
 use faultline_kernel::Action;
 use serde::Serialize;
 
+use super::columns::{cut, padded};
 use super::source::{Changes, Source, play};
 use super::{Outcome, language, write_json};
 
@@ -159,8 +160,8 @@ impl CompareOutput {
             let line = |side: usize, step: Option<u32>| {
                 step.map_or_else(String::new, |step| cells[side].cell(step))
             };
-            let left = padded(&line(0, row.left));
-            writeln!(out, "{left} {}  {}", sign(row), cut(&line(1, row.right)))?;
+            let left = padded(&cut(&line(0, row.left), WIDTH), WIDTH);
+            writeln!(out, "{left} {}  {}", sign(row), cut(&line(1, row.right), WIDTH))?;
         }
         writeln!(out)?;
         if let Some(difference) = self.difference() {
@@ -247,15 +248,4 @@ impl<'t> Cells<'t> {
         let what = if verbs.is_empty() { what } else { format!("! {} {what}", verbs.join(", ")) };
         format!("{step:>4} {:>4}.{:03}s {node:<9} {what}", ms / 1_000, ms % 1_000)
     }
-}
-
-fn cut(line: &str) -> String {
-    if line.chars().count() <= WIDTH {
-        return line.to_string();
-    }
-    line.chars().take(WIDTH - 1).chain(['…']).collect()
-}
-
-fn padded(line: &str) -> String {
-    format!("{:<WIDTH$}", cut(line))
 }

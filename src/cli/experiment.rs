@@ -1,6 +1,6 @@
 //! `faultline experiment`: chances, measured over many seeds, and costs.
 
-use std::fs;
+use std::fs::File;
 use std::io::{self, Write};
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
@@ -19,6 +19,7 @@ use faultline_engine::words::{Lang, experiment as say};
 use serde::Serialize;
 
 use super::progress::ProgressLine;
+use super::source::read_text;
 use super::{complain, counted, interrupt, language, write_json};
 
 /// The names of the cost experiments: `costs-` followed by an arena's name.
@@ -92,8 +93,8 @@ impl ExperimentArgs {
         let Some(file) = &self.rows else { return Ok(self.chances(&self.run(experiment))) };
         let name = file.display();
         let text = match file.to_str() {
-            Some("-") => io::read_to_string(io::stdin().lock()),
-            _ => fs::read_to_string(file),
+            Some("-") => read_text(io::stdin().lock()),
+            _ => File::open(file).and_then(read_text),
         };
         let text = text.map_err(|why| format!("cannot read '{name}': {why}"))?;
         let measured =

@@ -2,6 +2,7 @@
 
 mod clients;
 mod code;
+mod columns;
 mod compare;
 mod experiment;
 mod explore;

@@ -6,6 +6,8 @@ use faultline_protocols::wallet::transcript::{Passage, Told};
 use faultline_sql::spelling::split;
 use serde::Serialize;
 
+use super::columns::{padded, width};
+
 /// The width of all columns together, unless their heads need more.
 const WIDTH: usize = 116;
 const GAP: usize = 2;
@@ -33,9 +35,9 @@ impl TranscriptReport {
             body.extend(lines.map(|line| (step.call - 1, line)));
         }
         let room = body.iter().map(|(_, line)| width(line)).fold(widest_head, usize::max).min(most);
-        let padded = |text: &String| format!("{text}{}", " ".repeat(room + GAP - width(text)));
         let across = |cells: &[String]| {
-            format!("  {}", cells.iter().map(padded).collect::<String>().trim_end())
+            let line: String = cells.iter().map(|cell| padded(cell, room + GAP)).collect();
+            format!("  {}", line.trim_end())
         };
         let mut lines = vec![heading.clone()];
         lines.extend(passage(start));
@@ -83,9 +85,4 @@ fn wrapped(text: &str, room: usize) -> Vec<String> {
         }
     }
     lines
-}
-
-/// Counts a terminal's cells: two for East Asian letters and emoji, none for combining marks.
-fn width(text: &str) -> usize {
-    unicode_width::UnicodeWidthStr::width(text)
 }

@@ -9,13 +9,16 @@ fn a_refusal_is_short_and_names_the_cause_and_the_next_step() {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("hints");
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join("large.py"), vec![b'#'; 300 << 10]).unwrap();
-    fs::write(folder.join("gbk.py"), b"import bank\n# \xcb\xf8\xb9\xfd\xc6\xda").unwrap();
+    fs::write(folder.join("gbk.py"), b"# coding: gbk\n# \xcb\xf8\xb9\xfd\xc6\xda").unwrap();
+    fs::write(folder.join("unmarked.txt"), b"r\0u\0n\0").unwrap();
     fs::write(folder.join("mine.txt"), "run lock/none\n").unwrap();
     for (command, expected) in [
         ("run lock.py", "'lock.py': there is no such file or built-in script\n`faultline list`"),
         ("run redis.py", "there is no such file or built-in script\n"),
         ("run large.py", "larger than 256 KiB"),
-        ("explore gbk.py", "line 2 is not UTF-8"),
+        ("explore gbk.py", "Line 2 is not UTF-8"),
+        ("experiment lock-tries --rows gbk.py", "Line 2 is not UTF-8"),
+        ("run unmarked.txt", "UTF-16 without a byte order mark"),
         ("run 2pc", "`faultline explore commit/two-phase`, or give one of its scripts: "),
         ("why lock/reddis", "the protocol lock/redis?"),
         ("run double-spent", "`faultline list PROTOCOL` the built-in scripts"),

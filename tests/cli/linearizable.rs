@@ -475,7 +475,7 @@ fn a_history_that_cannot_be_read_exits_with_2_and_says_where() {
         assert_eq!(stdout(&output), "");
     }
     let output = judge("register", &[], b"\n\xff\xfe\n");
-    assert!(stderr(&output).contains("line 2: it is not UTF-8"), "{}", stderr(&output));
+    assert!(stderr(&output).contains("Line 2 is not UTF-8"), "{}", stderr(&output));
     assert_eq!(judge("registr", &[], "").status.code(), Some(2));
     let missing = run(&["linearizable", "--model", "kv", "no-such-file"]);
     assert_eq!(missing.status.code(), Some(2));

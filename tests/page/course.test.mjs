@@ -34,6 +34,9 @@ test("a course with a lesson of one's own, from its file to the results", async 
   await trainer.getByRole("button", { name: "Begin" }).click();
   await trainer.getByRole("button", { name: "Exit" }).click();
   await trainer.getByText("No class has voted yet").waitFor();
+  const gbk = Buffer.from("title \xcb\xf8", "latin1");
+  await trainer.getByLabel("Open lesson files").setInputFiles({ name: "gbk.script", mimeType: "text/plain", buffer: gbk });
+  await trainer.getByText("gbk.script: Line 1 is not UTF-8 text.").first().waitFor();
   const notepad = Buffer.from(`\ufeff${MINE}`, "utf16le");
   await trainer.getByLabel("Open lesson files").setInputFiles({ name: "mine.script", mimeType: "text/plain", buffer: notepad });
   assert.equal(await saved(trainer, "Save as a file"), MINE);

@@ -89,6 +89,25 @@ test("a file takes the progress from a desk to a phone, which continues at the s
   await close();
 });
 
+test("a file that is dropped on the editor is inserted only if it is text", async () => {
+  const { page, close } = await site.open({ ...MAP, path: "#code/script" });
+  const editor = page.locator(".cm-content");
+  const drop = async (name, bytes) => {
+    const dataTransfer = await page.evaluateHandle(([name, bytes]) => {
+      const dropped = new DataTransfer();
+      dropped.items.add(new File([new Uint8Array(bytes)], name));
+      return dropped;
+    }, [name, [...bytes]]);
+    await editor.dispatchEvent("drop", { dataTransfer });
+  };
+  await drop("gbk.script", Buffer.from("# refused \xcb\xf8\n", "latin1"));
+  await page.getByText("gbk.script: Line 1 is not UTF-8 text.").first().waitFor();
+  await drop("notepad.script", Buffer.from("\ufeff# 锁过期\n", "utf16le"));
+  await editor.getByText("锁过期").waitFor();
+  assert.doesNotMatch(await editor.textContent(), /refused/);
+  await close();
+});
+
 test("a progress file that is dropped on the script editor is no script", async () => {
   const { page, close } = await site.open({ ...MAP, path: "#code/script" });
   const dataTransfer = await page.evaluateHandle(() => {

@@ -57,6 +57,8 @@ test("three students hand in by mail, by file and by chat, and a code that was c
   await page.getByRole("row", { name: /学员 2 1\/2/ }).waitFor();
   await page.getByPlaceholder("Paste codes here").fill(`${cut}\n${chat}`);
   await expect(page.locator(".marking .wrong")).toHaveText(/Student 4.*cut off or changed/);
+  await page.getByLabel("Drop files here").setInputFiles({ name: "gbk.txt", mimeType: "text/plain", buffer: Buffer.from([0xcb, 0xf8]) });
+  await expect(page.locator(".marking .wrong").last()).toHaveText(/^gbk\.txt: Line 1 is not UTF-8/);
   await page.reload();
   await page.getByText("Hand-ins: 3").waitFor();
   await assertAccessible(page, "the hand-ins");

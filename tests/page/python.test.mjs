@@ -87,7 +87,7 @@ test("a link brings the program along", async () => {
 
 const files = (folder) =>
   readdirSync(`${root}/tests/data/workers/${folder}`)
-    .filter((name) => /\.py(\.txt)?$/i.test(name) && !name.includes("gbk"))
+    .filter((name) => /\.py(\.txt)?$/i.test(name))
     .map((name) => [name, readFileSync(`${root}/tests/data/workers/${folder}/${name}`, "utf8")]);
 
 /** Opens the page anew, pastes a program, and presses one of the editor's buttons. */

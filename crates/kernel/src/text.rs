@@ -157,17 +157,7 @@ pub fn with_plain_line_ends(text: &str) -> String {
 
 /// Escapes text for HTML and SVG, also within attributes.
 pub fn escaped(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for one in text.chars() {
-        match one {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            other => escaped.push(other),
-        }
-    }
-    escaped
+    html_escape::encode_double_quoted_attribute(text).into_owned()
 }
 
 /// A wrapper that prints at most 40 characters of a text, for quoting a user's input in a message.

@@ -22,6 +22,7 @@ use serde::Serialize;
 
 use super::report::ExploreReport;
 use super::{ExploreArgs, survey};
+use crate::cli::columns::{padded, width};
 use crate::cli::progress::ProgressLine;
 use crate::cli::real_python::PythonOption;
 use crate::cli::source::{Source, set_all};
@@ -416,9 +417,10 @@ impl GridReport {
         let has_verdict = |cell: &CellReport| cell.reason.is_none();
         rows.sort_by_key(|row| !row.iter().any(has_verdict));
         let widest =
-            self.cells.iter().map(|it| it.text.chars().count().max(it.isolation.len())).max();
+            self.cells.iter().map(|cell| width(&cell.text).max(cell.isolation.len())).max();
         let line = |head: &str, row: &[CellReport], text: fn(&CellReport) -> &str| {
-            let cells = row.iter().map(|it| format!("  {:1$}", text(it), widest.unwrap_or(0)));
+            let cells =
+                row.iter().map(|cell| format!("  {}", padded(text(cell), widest.unwrap_or(0))));
             format!("  {head:8}{}", cells.collect::<String>())
         };
         let mut lines = vec![self.summary.clone(), String::new()];

@@ -13,6 +13,7 @@ use serde::Serialize;
 
 use super::ExploreArgs;
 use super::report::{ExploreReport, why_in_words};
+use crate::cli::columns::{padded, width};
 use crate::cli::interrupt;
 use crate::cli::progress::ProgressLine;
 use crate::cli::source::names_set;
@@ -180,9 +181,9 @@ impl TransferReport {
         }
         rows.push(String::new());
         let noted = self.lines.iter().filter(|line| !line.note.is_empty());
-        let width = noted.clone().map(|line| line.code.len()).max().unwrap_or(0).min(60);
+        let widest = noted.clone().map(|line| width(&line.code)).max().unwrap_or(0).min(60);
         for LineReport { line, code, note, .. } in noted {
-            rows.push(format!("  line {line:<2}  {code:width$}  {note}"));
+            rows.push(format!("  line {line:<2}  {}  {note}", padded(code, widest)));
         }
         rows
     }

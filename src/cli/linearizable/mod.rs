@@ -9,14 +9,14 @@ mod report;
 pub use pairs::Pairs;
 pub use report::{Judged, LinearizabilityReport, OperationReport};
 
-use std::fs;
-use std::io::{self, Read, Write};
+use std::fs::File;
+use std::io::{self, Write};
 use std::time::{Duration, Instant};
 
 use clap::{Args, ValueEnum};
 
 use super::Outcome;
-use crate::encoding::as_utf8;
+use super::source::read_text;
 use format::FORMAT;
 
 #[derive(Args)]
@@ -70,28 +70,23 @@ pub(super) struct VerdictOutput {
 impl LinearizableArgs {
     /// Reads and judges the history. An error says what is wrong and what to do.
     pub(super) fn judge(&self) -> Result<VerdictOutput, String> {
-        let (name, bytes) = self.read()?;
+        let (name, text) = self.read()?;
         let begun = Instant::now();
         let most = self.seconds.map(|seconds| Duration::from_secs(seconds.into()));
         let go_on = || most.is_none_or(|most| begun.elapsed() < most);
-        let report = models::judge(self.model, &bytes, &go_on)
+        let report = models::judge(self.model, &text, &go_on)
             .map_err(|why| format!("{name} is no history of this kind\n{why}"))?;
         Ok(VerdictOutput { report, json: self.json })
     }
 
-    /// Returns the history's name for error messages, and its bytes.
-    fn read(&self) -> Result<(&str, Vec<u8>), String> {
-        let (name, bytes) = match self.file.as_str() {
-            "-" => {
-                let mut bytes = Vec::new();
-                ("standard input", io::stdin().read_to_end(&mut bytes).map(|_| bytes))
-            }
-            path => (path, fs::read(path)),
+    /// Returns the history's name for error messages, and its text.
+    fn read(&self) -> Result<(&str, String), String> {
+        let (name, text) = match self.file.as_str() {
+            "-" => ("standard input", read_text(io::stdin().lock())),
+            path => (path, File::open(path).and_then(read_text)),
         };
         let hint = "give the path of a history, or '-' for standard input";
-        bytes
-            .map(|bytes| (name, as_utf8(bytes)))
-            .map_err(|why| format!("cannot read '{name}': {why}\n{hint}"))
+        text.map(|text| (name, text)).map_err(|why| format!("cannot read '{name}': {why}\n{hint}"))
     }
 }
 

@@ -14,10 +14,10 @@ use super::report::LinearizabilityReport;
 /// Reads a history of a model, and judges it.
 pub(super) fn judge(
     name: ModelName,
-    bytes: &[u8],
+    text: &str,
     go_on: &dyn Fn() -> bool,
 ) -> Result<LinearizabilityReport, String> {
-    let task = HistoryCheck { name, bytes, go_on };
+    let task = HistoryCheck { name, text, go_on };
     match name {
         ModelName::Register => task.judge_as(&Notation {
             model: Register::default(),
@@ -104,7 +104,7 @@ pub(super) fn judge(
 
 struct HistoryCheck<'t> {
     name: ModelName,
-    bytes: &'t [u8],
+    text: &'t str,
     go_on: &'t dyn Fn() -> bool,
 }
 
@@ -115,7 +115,7 @@ impl HistoryCheck<'_> {
         M::Input: PartialEq,
         M::Output: Default,
     {
-        let parsed = parse(notation, self.bytes)?;
+        let parsed = parse(notation, self.text)?;
         let verdict = notation.model.check_while(&parsed.history, self.go_on);
         Ok(LinearizabilityReport::of(self.name.id(), parsed, verdict))
     }
@@ -157,7 +157,7 @@ mod tests {
 "#;
 
     fn judged(name: ModelName, text: &str) -> bool {
-        judge(name, text.as_bytes(), &|| true).is_ok()
+        judge(name, text, &|| true).is_ok()
     }
 
     proptest! {

@@ -37,14 +37,14 @@ enum Process {
     Gone(usize),
 }
 
-pub(super) fn parse<M: Model>(notation: &Notation<M>, bytes: &[u8]) -> Result<Parsed<M>, String>
+pub(super) fn parse<M: Model>(notation: &Notation<M>, text: &str) -> Result<Parsed<M>, String>
 where
     M::Input: PartialEq,
     M::Output: Default,
 {
     let at = |number: usize, why: String| format!("line {number}: {why}");
-    let end = if bytes.contains(&b'\n') { b'\n' } else { b'\r' };
-    let lines = (1..).zip(bytes.split(|&byte| byte == end));
+    let end = if text.contains('\n') { '\n' } else { '\r' };
+    let lines = (1..).zip(text.split(end));
     let lines = lines.map(|(number, line)| (number, event(line)));
     // Report an unreadable line only if the lines before it have no error.
     let mut unreadable = None;
@@ -201,8 +201,8 @@ impl<M: Model> Notation<M> {
 type Event = Map<String, Value>;
 
 /// Parses a line. Returns `None` for a blank line, or for an event of the nemesis.
-fn event(line: &[u8]) -> Result<Option<Event>, String> {
-    let line = std::str::from_utf8(line).map_err(|_| "it is not UTF-8")?.trim();
+fn event(line: &str) -> Result<Option<Event>, String> {
+    let line = line.trim();
     if line.is_empty() {
         return Ok(None);
     }

@@ -120,13 +120,10 @@ async fn answer(State(site): State<Arc<Site>>, uri: Uri, asked: HeaderMap) -> Re
         return (StatusCode::MOVED_PERMANENTLY, [(LOCATION, format!("./{last}/"))]).into_response();
     }
     let Some(original) = site.read(&name) else { return missing() };
-    let smaller = CODINGS.into_iter().filter(|(coding, _)| accepts(&asked, coding));
-    let smaller = smaller.filter_map(|(coding, ending)| {
-        let file = site.read(&format!("{name}{ending}"))?;
-        site.is_current(&name, &original, &file).then_some((coding, file))
-    });
-    let (coding, file) =
-        smaller.map(|(coding, file)| (Some(coding), file)).next().unwrap_or((None, original));
+    let mut smaller = CODINGS.into_iter().filter(|(coding, _)| accepts(&asked, coding));
+    let (coding, file) = smaller
+        .find_map(|(coding, ending)| Some((Some(coding), site.read(&format!("{name}{ending}"))?)))
+        .unwrap_or((None, original));
     let tag = format!("\"{}{}\"", file.tag(), coding.unwrap_or_default());
     let mut headers = HeaderMap::new();
     let mut say = |header: HeaderName, value: &str| {
@@ -142,7 +139,7 @@ async fn answer(State(site): State<Arc<Site>>, uri: Uri, asked: HeaderMap) -> Re
     if listed(&asked, IF_NONE_MATCH).any(|known| known.trim_start_matches("W/") == tag) {
         return (StatusCode::NOT_MODIFIED, headers).into_response();
     }
-    say(CONTENT_TYPE, site::content_type(&name));
+    say(CONTENT_TYPE, &site::content_type(&name));
     if let Some(coding) = coding {
         say(CONTENT_ENCODING, coding);
     }

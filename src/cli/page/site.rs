@@ -61,24 +61,6 @@ impl Site {
         }
     }
 
-    /// Tells whether `compressed` matches the file `name`, rather than being left over from an earlier build.
-    pub(super) fn is_current(
-        &self,
-        name: &str,
-        original: &SiteFile,
-        compressed: &SiteFile,
-    ) -> bool {
-        // Copying a site may write its files in any order. A .gz ends with its original's checksum and length (RFC
-        // 1952). A .br has no checksum, so it is accepted if it is at most a minute older than a matching .gz.
-        let is_copied = |gzip: SiteFile| {
-            let trailer = [crc32fast::hash(&original.bytes), original.bytes.len() as u32];
-            gzip.bytes.ends_with(trailer.map(u32::to_le_bytes).as_flattened())
-                && compressed.changed + Duration::from_secs(60) >= gzip.changed
-        };
-        compressed.changed >= original.changed
-            || self.read(&format!("{name}.gz")).is_some_and(is_copied)
-    }
-
     /// Reads a regular file inside the site.
     /// Anything else is refused: a link may lead outside, and opening a pipe would block.
     pub(super) fn read(&self, name: &str) -> Option<SiteFile> {
@@ -110,21 +92,30 @@ pub(super) fn name(path: &str) -> Option<String> {
     (!names.iter().any(is_strange)).then(|| names.join("/"))
 }
 
-pub(super) fn content_type(name: &str) -> &'static str {
-    match name.rsplit_once('.').map_or("", |(_, ending)| ending) {
-        "html" => "text/html; charset=utf-8",
-        "js" | "mjs" => "text/javascript; charset=utf-8",
-        "css" => "text/css; charset=utf-8",
-        "wasm" => "application/wasm", // browsers compile while loading only with this type
-        "svg" => "image/svg+xml",
-        "png" => "image/png",
-        "gif" => "image/gif",
-        "jpg" => "image/jpeg",
-        "webmanifest" => "application/manifest+json",
-        "xml" => "application/xml",
-        "json" => "application/json",
-        "woff2" => "font/woff2",
-        "txt" | "md" | "rs" => "text/plain; charset=utf-8",
-        _ => "application/octet-stream",
+/// Returns a file's media type. All text of the site is UTF-8.
+pub(super) fn content_type(name: &str) -> String {
+    let media = mime_guess::from_path(name).first_raw().unwrap_or("application/octet-stream");
+    if media.starts_with("text/") { format!("{media}; charset=utf-8") } else { media.into() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::content_type;
+
+    /// Browsers refuse a module or a style sheet of another type, and compile WebAssembly while loading only with its own.
+    #[test]
+    fn files_have_the_types_that_browsers_insist_on() {
+        for (name, media) in [
+            ("faultline-page_bg.wasm", "application/wasm"),
+            ("static/start.js", "text/javascript; charset=utf-8"),
+            ("module.mjs", "application/javascript"),
+            ("static/page.css", "text/css; charset=utf-8"),
+            ("lessons.txt", "text/plain; charset=utf-8"),
+            ("static/icon.svg", "image/svg+xml"),
+            ("manifest.webmanifest", "application/manifest+json"),
+            ("without-ending", "application/octet-stream"),
+        ] {
+            assert_eq!(content_type(name), media);
+        }
     }
 }

@@ -1,11 +1,11 @@
 //! Tests of the server over HTTP.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, TcpStream};
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::Duration;
 
 use super::*;
 
@@ -148,39 +148,6 @@ fn the_smallest_accepted_form_is_sent() {
     assert_eq!(sent("gzip;q=0.8, br;q=0"), gzip);
     assert_eq!(sent("gzip;q=0"), plain);
     assert_eq!(sent("identity"), plain);
-}
-
-#[test]
-fn a_gzip_older_than_its_original_is_not_sent() {
-    let site = Served::new();
-    let gz = File::options().write(true).open(site.root.join("dist/page.wasm.gz")).unwrap();
-    gz.set_modified(UNIX_EPOCH).unwrap();
-    assert_eq!(body(&site.get("/page.wasm", "Accept-Encoding: gzip\r\n")), "plain");
-}
-
-#[test]
-fn compressed_files_that_were_copied_before_their_original_are_sent() {
-    let site = Served::new();
-    let copy = |name: &str, bytes: &[u8], second: u64| {
-        let mut file = File::create(site.root.join("dist").join(name)).unwrap();
-        file.write_all(bytes).unwrap();
-        file.set_modified(UNIX_EPOCH + Duration::from_secs(second)).unwrap();
-    };
-    let sent = |coding: &str| {
-        let request = format!("Connection: close\r\nAccept-Encoding: {coding}");
-        let head = site.send(&format!("HEAD /page.wasm HTTP/1.1\r\n{request}\r\n\r\n"));
-        header(&head, "Content-Encoding") == Some(coding)
-    };
-    // `printf plain | gzip -n`
-    copy("page.wasm.gz", b"\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\x03\x2b\xc8\x49\xcc\xcc\x03\x00\xcf\x62\x20\x19\x05\x00\x00\x00", 1_001);
-    copy("page.wasm.br", b"tiny", 1_000);
-    copy("page.wasm", b"plain", 1_002);
-    assert!(sent("gzip") && sent("br"));
-    copy("page.wasm.br", b"of an earlier build", 0);
-    assert!(sent("gzip") && !sent("br"));
-    copy("page.wasm.br", b"tiny", 1_000);
-    copy("page.wasm", b"newer", 1_002);
-    assert!(!sent("gzip") && !sent("br"));
 }
 
 #[test]

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use clap::Args;
+use csv::{QuoteStyle, WriterBuilder};
 use faultline_engine::explain::map::Map;
 use faultline_engine::explain::what_if::Sweep;
 use faultline_engine::words::{Lang, what_if as say};
@@ -163,9 +164,12 @@ impl SweepAll {
         }
         if self.csv {
             writeln!(out, "{x},{y},ending")?;
-            return map
-                .places()
-                .try_for_each(|(x, y, ending)| writeln!(out, "{x},{y},\"{ending}\""));
+            let mut rows =
+                WriterBuilder::new().quote_style(QuoteStyle::NonNumeric).from_writer(out);
+            for (x, y, ending) in map.places() {
+                rows.write_record([&x.to_string(), &y.to_string(), ending])?;
+            }
+            return rows.flush();
         }
         out.write_all(map.to_text().as_bytes())
     }

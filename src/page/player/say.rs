@@ -134,6 +134,7 @@ pub fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
         Notice::Link(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[ui.link_bad, why]),
         Notice::Linked(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[ui.opened, why]),
         Notice::NoLesson(why) => why.clone(),
+        Notice::Unread(files) => Vec::from_iter(files.iter().map(|file| file.say(lang))).join(" "),
         Notice::Unmet(all) => all.first().map(|one| narrate::unmet(lang, one)).unwrap_or_default(),
         Notice::Asking => ui.asking.to_owned(),
         Notice::Lost { parts, in_editor } => lost(lang, parts, *in_editor),

@@ -6,6 +6,8 @@ use faultline_kernel::Refusal;
 use faultline_protocols::settings::SettingError;
 use serde::{Deserialize, Serialize};
 
+use crate::page::widgets::files::UnreadFile;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
     Refused(Refusal),
@@ -51,6 +53,8 @@ pub enum Notice {
     Linked(String),
     /// A text cannot be kept as a lesson, and why.
     NoLesson(String),
+    /// Files that gave no text; never empty.
+    Unread(Vec<UnreadFile>),
     /// Expectations of a script that were not met; never empty.
     Unmet(Vec<Unmet>),
     /// No lesson comes after this one.
@@ -123,7 +127,10 @@ impl Notice {
         let refused = matches!(self, Notice::Refused(_) | Notice::Ended(_) | Notice::Setting(_));
         refused
             || *self == Notice::Asking
-            || matches!(self, Notice::SelectFirst | Notice::NoChance | Notice::NoLesson(_))
+            || matches!(
+                self,
+                Notice::SelectFirst | Notice::NoChance | Notice::NoLesson(_) | Notice::Unread(_)
+            )
             || self.is_news()
     }
 

@@ -6,6 +6,7 @@ pub(crate) mod context;
 pub(crate) mod crumb;
 pub(crate) mod dom;
 pub(crate) mod download;
+pub(crate) mod files;
 pub(crate) mod focus;
 pub mod icons;
 pub(crate) mod jump;

@@ -11,7 +11,7 @@ use faultline_protocols::lock::event::{ACKNOWLEDGES, ACQUIRES, RELEASES, SUBMITS
 use faultline_protocols::queue::event::CREDITS;
 use faultline_protocols::trial::Measure;
 
-use super::experiment::HEAD;
+use super::experiment::csv_of;
 use super::trials::{Candidate, GATEWAY};
 use crate::catalog::{self, Arena, Entry, Setup};
 use crate::{Instruction, Rule, Timeline, Trigger, Until};
@@ -186,13 +186,12 @@ impl PaymentCost {
 /// Formats costs as CSV, with the same columns as an experiment. Each row reports one seed, because costs do not depend
 /// on the seed.
 pub fn to_csv(arena: &Arena, costs: &[(&Entry, PaymentCost)]) -> String {
-    let rows = costs.iter().flat_map(|(entry, cost)| {
-        PaymentCost::NAMES
-            .into_iter()
-            .zip(cost.values())
-            .map(|(name, count)| format!("costs-{},{},{name},1,{count}\n", arena.id, entry.id))
-    });
-    format!("{HEAD}\n{}", rows.collect::<String>())
+    let experiment = &format!("costs-{}", arena.id);
+    csv_of(costs.iter().flat_map(|(entry, cost)| {
+        PaymentCost::NAMES.into_iter().zip(cost.values()).map(|(name, count)| {
+            [experiment, entry.id, name, "1", &count.to_string()].map(str::to_owned)
+        })
+    }))
 }
 
 fn last(run: &Timeline, verb: &str) -> Option<usize> {

@@ -6,6 +6,9 @@ use faultline_kernel::text::Lang;
 use faultline_protocols::Entry;
 use faultline_protocols::settings::{Setting, Value};
 use faultline_protocols::wording::Phrase;
+use similar::algorithms::Capture;
+use similar::algorithms::lcs::diff_deadline_raw;
+use similar::{DiffOp, DiffTag};
 
 use super::{Line, Listing, Listings};
 
@@ -157,27 +160,21 @@ fn changed_roles(old: &Listings, new: &Listings) -> Vec<RoleDiff> {
 fn edits(old: &[Line], new: &[Line]) -> Vec<(Edit, Line)> {
     let [old, new]: [Vec<&Line>; 2] =
         [old, new].map(|lines| lines.iter().filter(|line| !line.code.trim().is_empty()).collect());
-    let are_same = |i: usize, j: usize| old[i].code.trim_end() == new[j].code.trim_end();
-    // `common[i][j]` counts the lines that `old[i..]` and `new[j..]` share.
-    let mut common = vec![vec![0_usize; new.len() + 1]; old.len() + 1];
-    for i in (0..old.len()).rev() {
-        for j in (0..new.len()).rev() {
-            let paired = common[i + 1][j + 1] + usize::from(are_same(i, j));
-            common[i][j] = paired.max(common[i + 1][j]).max(common[i][j + 1]);
+    let [mut before, after]: [Vec<&str>; 2] =
+        [&old, &new].map(|lines| lines.iter().map(|line| line.code.trim_end()).collect());
+    // The library pairs common last lines first, so a new function would begin with the `}` of the one before it.
+    before.push("");
+    // Its other entry points would add all its algorithms to the page.
+    let mut found = Capture::new();
+    let Ok(()) =
+        diff_deadline_raw(&mut found, &before, 0..before.len(), &after, 0..after.len(), None);
+    let mut rows = Vec::new();
+    for (tag, in_old, in_new) in found.ops().iter().map(DiffOp::as_tag_tuple) {
+        let edit = if tag == DiffTag::Equal { Edit::Context } else { Edit::Added };
+        if edit != Edit::Context {
+            rows.extend(in_old.filter_map(|at| Some((Edit::Removed, (*old.get(at)?).clone()))));
         }
-    }
-    let (mut rows, mut i, mut j) = (Vec::new(), 0, 0);
-    while i < old.len() || j < new.len() {
-        let (edit, line) = if i < old.len() && j < new.len() && are_same(i, j) {
-            (Edit::Context, new[j])
-        } else if i < old.len() && common[i][j] == common[i + 1][j] {
-            (Edit::Removed, old[i])
-        } else {
-            (Edit::Added, new[j])
-        };
-        rows.push((edit, line.clone()));
-        i += usize::from(edit != Edit::Added);
-        j += usize::from(edit != Edit::Removed);
+        rows.extend(in_new.map(|at| (edit, new[at].clone())));
     }
     rows
 }

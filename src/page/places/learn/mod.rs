@@ -31,6 +31,7 @@ use faultline_lessons::levels::Level;
 use serde::{Deserialize, Serialize};
 
 use super::teach::homework::Homework;
+use crate::encoding::ReadError;
 use crate::page::state::State;
 use repair::Repairs;
 
@@ -67,8 +68,8 @@ pub(crate) enum LearnMessage {
     /// Stop following a trainer's course. Its ticks stay.
     LeaveCourse,
     RestartCourse,
-    /// Add the progress in a file. `None`: the browser could not read it.
-    OpenProgress(Option<Vec<u8>>),
+    /// Add the progress in a file.
+    OpenProgress(Result<String, ReadError>),
     Grip(your_turn::Grip),
     DragLease(Span),
     /// Show or hide a goal's hint.
@@ -94,7 +95,7 @@ impl State {
             }
             LearnMessage::LeaveCourse => self.plan.lessons.clear(),
             LearnMessage::RestartCourse => self.restart_course(),
-            LearnMessage::OpenProgress(bytes) => self.open_progress(bytes),
+            LearnMessage::OpenProgress(text) => self.open_progress(text),
             LearnMessage::Grip(grip) => self.grip(grip),
             LearnMessage::DragLease(lease) => {
                 self.runs[self.at].teach(|lesson_state| lesson_state.drag_lease(lease));

@@ -6,15 +6,13 @@ use faultline_lab::json;
 use serde::{Deserialize, Serialize};
 
 use super::stops::Stops;
-use crate::encoding::as_utf8;
+use crate::encoding::ReadError;
 use crate::page::places::learn::repair::Repairs;
 use crate::page::places::playground::draft::progress::DraftProgress;
 use crate::page::shell::place::Place;
 use crate::page::state::State;
 
 pub(super) const NAME: &str = "faultline-progress.json";
-/// The maximum file size: room for a draft of the largest size in every level.
-pub(super) const MOST_BYTES: usize = 8 * 1024 * 1024;
 const FORMAT: &str = "faultline-progress";
 const VERSION: u32 = 1;
 
@@ -38,8 +36,7 @@ struct FileVersion {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum FileError {
-    Unreadable,
-    TooLarge,
+    Unread(ReadError),
     NoProgress,
     Damaged,
     Newer,
@@ -63,12 +60,7 @@ pub(crate) fn is_progress(text: &str) -> bool {
     text.trim_start().starts_with('{') && text.contains(FORMAT)
 }
 
-fn read(bytes: Vec<u8>) -> Result<ProgressFile, FileError> {
-    if bytes.len() > MOST_BYTES {
-        return Err(FileError::TooLarge);
-    }
-    let bytes = as_utf8(bytes);
-    let text = String::from_utf8_lossy(&bytes);
+fn read(text: String) -> Result<ProgressFile, FileError> {
     match json::read(&text) {
         _ if !is_progress(&text) => Err(FileError::NoProgress),
         Some(FileVersion { version }) if version > VERSION => Err(FileError::Newer),
@@ -91,8 +83,8 @@ impl State {
     }
 
     /// Adds a file's progress to this browser's, and shows the result on the map.
-    pub(in crate::page) fn open_progress(&mut self, bytes: Option<Vec<u8>>) {
-        let progress = bytes.ok_or(FileError::Unreadable).and_then(read);
+    pub(in crate::page) fn open_progress(&mut self, text: Result<String, ReadError>) {
+        let progress = text.map_err(FileError::Unread).and_then(read);
         self.learn.opened = Some(progress.map(|progress| self.add_progress(progress)));
         self.learn.map.query.clear();
         self.go_home(Place::Learn);
@@ -160,14 +152,7 @@ impl FileError {
     pub(super) fn say(self, lang: Lang) -> String {
         const UNCHANGED: Text = Text::new(" Your progress is unchanged.", "你的进度没有改动。");
         let text = match self {
-            FileError::Unreadable => Text::new(
-                "The browser could not read that file. Copy it to this device, and open it again.",
-                "浏览器无法读取这个文件。请把它复制到本机，再打开一次。",
-            ),
-            FileError::TooLarge => Text::new(
-                "That file is too large: a progress file has at most {1} MB. Choose the {0} that you saved.",
-                "文件太大：进度文件不超过 {1} MB。请选择之前保存的 {0}。",
-            ),
+            FileError::Unread(why) => return why.say(lang) + UNCHANGED.say(lang),
             FileError::NoProgress => Text::new(
                 "That is not a progress file. Choose the {0} that you saved. Lesson files open under Teach.",
                 "这不是进度文件。请选择之前保存的 {0}；课程文件请在“教学”里打开。",
@@ -181,7 +166,6 @@ impl FileError {
                 "这个文件来自更新版本的 Faultline。请升级并刷新页面，再打开一次。",
             ),
         };
-        fill(text.say(lang), &[NAME, &(MOST_BYTES / (1024 * 1024)).to_string()])
-            + UNCHANGED.say(lang)
+        fill(text.say(lang), &[NAME]) + UNCHANGED.say(lang)
     }
 }

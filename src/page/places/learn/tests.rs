@@ -5,8 +5,9 @@ use rand::RngExt;
 use rand_pcg::Pcg32;
 
 use super::LearnMessage;
-use super::progress_file::{Added, FileError, MOST_BYTES};
+use super::progress_file::{Added, FileError};
 use super::stops::Stop;
+use crate::encoding::decode;
 use crate::page::shell::opening::FIRST_LESSON;
 use crate::page::shell::place::Place;
 use crate::page::shell::route::Route;
@@ -38,7 +39,7 @@ fn continues(state: &State) -> Option<Route> {
 }
 
 fn open(state: &mut State, file: impl Into<Vec<u8>>) -> Result<Added, FileError> {
-    state.update(Message::Learn(LearnMessage::OpenProgress(Some(file.into()))));
+    state.update(Message::Learn(LearnMessage::OpenProgress(decode(&file.into()))));
     state.learn.opened.unwrap()
 }
 
@@ -197,11 +198,21 @@ fn a_wrong_file_is_named_and_changes_nothing() {
         (&FILE[..60], FileError::Damaged),
         (&FILE.replace("learn/the-herd", "playground"), FileError::Damaged),
         (r#"{"format":"faultline-progress","version":2}"#, FileError::Newer),
-        (&(FILE.to_owned() + &" ".repeat(MOST_BYTES)), FileError::TooLarge),
     ] {
         assert_eq!(open(&mut state, file), Err(error));
         assert!(state.done.is_empty() && state.learn.stops.is_empty());
     }
+}
+
+#[test]
+fn a_progress_file_in_another_encoding_is_refused_in_both_languages() {
+    let mut state = newcomer();
+    let mut file = FILE.as_bytes().to_vec();
+    file[FILE.find("herd").unwrap()] = 0xe9;
+    let error = open(&mut state, file).unwrap_err();
+    assert!(error.say(Lang::En).starts_with("Line 1 is not UTF-8 text."));
+    assert!(error.say(Lang::Zh).starts_with("第 1 行不是 UTF-8 编码。"));
+    assert!(state.done.is_empty());
 }
 
 #[test]
@@ -223,7 +234,7 @@ fn any_progress_survives_any_encoding_and_a_damaged_file_takes_none_away() {
                 from.learn.stops.note(Stop { id: id.into(), part: part.into() });
             }
         }
-        let mark = if rng.random() { "\u{feff}" } else { "" };
+        let mark = if seed % 3 > 0 || rng.random() { "\u{feff}" } else { "" };
         let text = mark.to_owned() + &from.progress_file().replace(',', ",\r\n");
         let mut file: Vec<u8> = match seed % 3 {
             0 => text.into_bytes(),

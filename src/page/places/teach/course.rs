@@ -109,7 +109,7 @@ impl State {
     #[inline(never)]
     pub(crate) fn in_course(&mut self, act: CourseAct) {
         match act {
-            CourseAct::Keep(text) if is_progress(&text) => self.open_progress(Some(text.into())),
+            CourseAct::Keep(text) if is_progress(&text) => self.open_progress(Ok(text)),
             CourseAct::Keep(text) if has_code(&text) && check(self.lang, &text).is_err() => {
                 self.in_homework(HomeworkMessage::Collect(String::new(), text));
             }

@@ -1,5 +1,6 @@
 //! The answers of each class, question by question.
 
+use csv::{QuoteStyle, Terminator, WriterBuilder};
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_kernel::sorted;
@@ -150,7 +151,6 @@ pub(crate) fn hardest_first<'r>(results: &'r [Tally], cohort: &Cohort) -> Vec<&'
 }
 
 /// Writes a row for each question of these classes: the table's cells, each choice with its votes, class and date.
-/// The byte order mark is for Excel.
 pub(crate) fn csv(results: &[Tally], cohorts: &[&Cohort], lang: Lang) -> String {
     let most = results.iter().map(|it| it.choices.len()).max().unwrap_or(0);
     let mut head: Vec<String> = HEADS.iter().map(|it| it.say(lang).to_owned()).collect();
@@ -163,7 +163,7 @@ pub(crate) fn csv(results: &[Tally], cohorts: &[&Cohort], lang: Lang) -> String 
         [Text::new("Class", "班次"), Text::new("Date", "日期")]
             .map(|name| name.say(lang).to_owned()),
     );
-    let mut text = String::from('\u{feff}') + &line(&head);
+    let mut rows = vec![head];
     for tally in cohorts.iter().flat_map(|cohort| hardest_first(results, cohort)) {
         let mut row = tally.row(lang).to_vec();
         for (choice, votes) in tally.choices.iter().zip(&tally.votes) {
@@ -171,25 +171,31 @@ pub(crate) fn csv(results: &[Tally], cohorts: &[&Cohort], lang: Lang) -> String 
         }
         row.resize(before_class, String::new());
         row.extend(tally.cohort.cells());
-        text += &line(&row);
+        rows.push(row);
     }
-    text
+    spreadsheet(&rows)
 }
 
-/// Writes a line of RFC 4180. A text that a spreadsheet would take for a formula gets an apostrophe before it.
-pub(super) fn line(cells: &[String]) -> String {
-    let quoted = |cell: &String| {
-        let is_number =
-            cell.trim_start_matches('-').chars().all(|it| it.is_ascii_digit() || it == '.');
-        let is_formula =
-            cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-        format!(
-            "\"{}{}\"",
-            if is_formula && !is_number { "'" } else { "" },
-            cell.replace('"', "\"\"")
-        )
-    };
-    cells.iter().map(quoted).collect::<Vec<_>>().join(",") + "\r\n"
+/// Writes CSV with every cell in quotes. The byte order mark is for Excel.
+pub(super) fn spreadsheet(rows: &[Vec<String>]) -> String {
+    let mut writer = WriterBuilder::new()
+        .quote_style(QuoteStyle::Always)
+        .terminator(Terminator::CRLF)
+        .flexible(true)
+        .from_writer(Vec::from("\u{feff}"));
+    for row in rows {
+        // A flexible writer cannot fail to write to memory.
+        let _ = writer.write_record(row.iter().map(|cell| without_formula(cell)));
+    }
+    String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
+}
+
+/// Puts an apostrophe before a text that a spreadsheet would take for a formula.
+fn without_formula(cell: &str) -> String {
+    let is_number =
+        cell.trim_start_matches('-').chars().all(|sign| sign.is_ascii_digit() || sign == '.');
+    let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
+    if is_formula && !is_number { format!("'{cell}") } else { cell.to_owned() }
 }
 
 #[cfg(test)]

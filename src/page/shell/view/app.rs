@@ -15,7 +15,6 @@ use super::worker::{use_focus, use_sight, use_worker_for};
 use crate::page::places::learn::view::progress::use_dropped_progress;
 use crate::page::places::teach::view::class::use_class;
 use crate::page::places::teach::view::connection::{ClassConnection, is_trainer};
-use crate::page::places::teach::view::own_lessons::use_lesson_files;
 use crate::page::places::teach::view::speaker::use_speaker;
 use crate::page::player::flow::Leg;
 use crate::page::player::view::player::Player;
@@ -69,7 +68,6 @@ pub fn App(props: &AppProps) -> Html {
     let home = use_home(state, &act);
     use_class(state);
     use_speaker(state, &shell.send);
-    use_lesson_files(&act);
     use_focus(&state.lab);
     use_sight(&state.lab);
     // This effect comes last, because Yew may run effects some time after rendering.

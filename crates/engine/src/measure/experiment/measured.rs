@@ -3,7 +3,17 @@
 use super::{Curve, Experiment, Tally};
 
 /// The header line of a CSV file.
-pub const HEAD: &str = "experiment,curve,x,seeds,hits";
+const HEAD: &str = "experiment,curve,x,seeds,hits";
+
+/// Writes a CSV file with the columns of [`HEAD`].
+pub(crate) fn csv_of(rows: impl Iterator<Item = [String; 5]>) -> String {
+    let mut writer = csv::Writer::from_writer(format!("{HEAD}\n").into_bytes());
+    for row in rows {
+        // Rows of one length cannot fail to be written to memory.
+        let _ = writer.write_record(row);
+    }
+    String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
+}
 
 #[derive(Clone)]
 pub struct Measured {
@@ -39,10 +49,10 @@ impl Measured {
 
     /// Formats the results as CSV, with a row for each point. Files for different seeds can be concatenated.
     pub fn to_csv(&self) -> String {
-        let row = |(curve, x, Tally { seeds, hits }): (&Curve, u64, Tally)| {
-            format!("{},{},{x},{seeds},{hits}\n", self.experiment.name, curve.name)
-        };
-        format!("{HEAD}\n{}", self.points().map(row).collect::<String>())
+        csv_of(self.points().map(|(curve, x, tally)| {
+            let [x, seeds, hits] = [x, tally.seeds, tally.hits].map(|number| number.to_string());
+            [self.experiment.name.into(), curve.name.into(), x, seeds, hits]
+        }))
     }
 
     /// Parses CSV rows of `experiment` and adds them up.
@@ -65,7 +75,9 @@ impl Measured {
 
 /// Parses a CSV row into the index of its curve, the index of its point, and its tally.
 fn read(experiment: &Experiment, row: &str) -> Option<(usize, usize, Tally)> {
-    let [name, curve, x, seeds, hits] = row.split(',').collect::<Vec<_>>()[..] else { return None };
+    let mut reader = csv::ReaderBuilder::new().has_headers(false).from_reader(row.as_bytes());
+    let cells = reader.records().next()?.ok()?;
+    let [name, curve, x, seeds, hits] = Vec::from_iter(&cells)[..] else { return None };
     let curve = experiment.curves.iter().position(|known| known.name == curve)?;
     let x: u64 = x.parse().ok()?;
     let point = experiment.points.iter().position(|known| *known == x)?;

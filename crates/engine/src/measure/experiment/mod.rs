@@ -13,7 +13,8 @@ use faultline_kernel::{Rng, Seed, Span};
 use crate::script::{Performance, Script};
 
 pub use fit::Logistic;
-pub use measured::{HEAD, Measured};
+pub use measured::Measured;
+pub(crate) use measured::csv_of;
 pub use tally::Tally;
 
 /// The random stream for a script's placeholders. No step has this number, so the stream is independent of the run's.

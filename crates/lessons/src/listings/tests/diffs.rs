@@ -28,6 +28,13 @@ fn an_inserted_line_is_shown_with_its_neighbours() {
 }
 
 #[test]
+fn a_new_function_ends_with_its_own_brace() {
+    let lines = between("run lock/redisson\nset watchdog off", "run lock/redisson");
+    let start = lines.iter().position(|line| line.starts_with("+ void watchdog()")).unwrap();
+    assert_eq!([&lines[start - 1], &lines[start + 5]], ["  }", "+ }"], "{lines:#?}");
+}
+
+#[test]
 fn a_long_diff_marks_the_lines_that_its_rival_lacks() {
     let setup = |job| Script::parse(&format!("run commit/xa\nset recovery {job}")).unwrap().setup;
     let (old, rivals) = (setup("none"), ["ends-all", "skips-running"].map(setup));

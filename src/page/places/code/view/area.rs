@@ -7,10 +7,16 @@
 
 use std::cell::Cell;
 
-use web_sys::HtmlTextAreaElement;
+use js_sys::Array;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{CustomEvent, CustomEventInit, Element, File, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use crate::page::state::Act;
+use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
 use crate::page::widgets::browser::run_script;
+use crate::page::widgets::files::{MOST_CODE_MB, read_all};
 
 thread_local! {
     static IS_EDITOR_REQUESTED: Cell<bool> = const { Cell::new(false) };
@@ -86,4 +92,30 @@ pub(super) fn select_line(area: &HtmlTextAreaElement, line: usize) {
     // Neither call fails on a text area.
     let _ = area.focus();
     let _ = area.set_selection_range(start, start + length);
+}
+
+/// Tells whether an event's target is an open editor, whose shadow root hides the elements inside it.
+pub(crate) fn is_editor(target: &JsValue) -> bool {
+    target.dyn_ref::<Element>().is_some_and(|element| element.tag_name() == "CODE-AREA")
+}
+
+/// Gives an editor the text of dropped files. The editor's own reader would replace invalid bytes.
+#[inline(never)]
+pub(crate) fn drop_files(
+    files: Vec<File>,
+    editor: Element,
+    dropping: Event,
+    send: Callback<Message>,
+) {
+    read_all(files, MOST_CODE_MB, move |texts, unread| {
+        if !unread.is_empty() {
+            return send.emit(Message::Act(Act::Notice(Some(Notice::Unread(unread)))));
+        }
+        let texts: Vec<String> = texts.into_iter().map(|file| file.text).collect();
+        let init = CustomEventInit::new();
+        init.set_detail(&Array::of2(&texts.join("\n").into(), &dropping));
+        // Both fail only for an invalid event.
+        let event = CustomEvent::new_with_event_init_dict("dropped-text", &init);
+        let _ = event.and_then(|event| editor.dispatch_event(&event));
+    });
 }

@@ -124,7 +124,7 @@ fn another_tab_or_a_file_adds_its_draft_and_its_tick() {
     send(&mut theirs, &[UseSolution, Check, Write("theirs".into())]);
     theirs.answer_checks();
     let new_tab = opened(&merge(&save(&base), &save(&theirs), &save(&mine)));
-    mine.open_progress(Some(theirs.progress_file().into()));
+    mine.open_progress(Ok(theirs.progress_file()));
     mine.go(&base.route());
     for mut page in [new_tab, mine] {
         assert!(page.learn.repairs.has_solved(&levels::all()[0]));

@@ -4,12 +4,13 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::{Text, Ui};
 use faultline_lessons::chapters::{self, CHAPTERS, Chapter, Listed};
 use gloo::events::{EventListener, EventListenerOptions};
-use js_sys::{Array, Reflect, Uint8Array};
+use js_sys::{Array, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, File, HtmlInputElement};
+use web_sys::{Element, File};
 use yew::prelude::*;
 
 use super::list::subtitle;
+use crate::page::places::code::view::area::{drop_files, is_editor};
 use crate::page::places::learn::LearnMessage;
 use crate::page::places::learn::progress_file::{self, Added, FileError};
 use crate::page::shell::place::Place;
@@ -20,6 +21,7 @@ use crate::page::state::message::Message;
 use crate::page::widgets::busy;
 use crate::page::widgets::context::{Link, use_lang, use_send};
 use crate::page::widgets::download::download;
+use crate::page::widgets::files::{self, MOST_WORK_MB, files_of, take_chosen};
 use crate::page::widgets::icons::{Icon, icon};
 
 const START: Text = Text::new("Start", "开始");
@@ -110,12 +112,9 @@ fn Files(FilesProps { text, opened, has_ticks }: &FilesProps) -> Html {
         move || drop(frame)
     });
     let onchange = move |event: Event| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        if let Some(file) = first_file(&field) {
+        if let Some(file) = take_chosen(&event).pop() {
             open(file, send.clone());
         }
-        // Reset the field, so that the same file can be chosen again.
-        field.set_value("");
     };
     let result = opened.map(|opened| match opened {
         Ok(added) => html! { <p>{ icon(Icon::Good) }{ added.say(lang) }</p> },
@@ -133,6 +132,7 @@ fn Files(FilesProps { text, opened, has_ticks }: &FilesProps) -> Html {
 }
 
 /// Opens a file that is dropped on the page as progress: any file on the map, and a JSON file elsewhere.
+/// Any other file goes into the editor that it is dropped on.
 #[hook]
 pub(crate) fn use_dropped_progress(state: &State, send: &Callback<Message>) {
     let is_on_map = state.screen.is_home && state.screen.place == Place::Learn;
@@ -152,12 +152,18 @@ pub(crate) fn use_dropped_progress(state: &State, send: &Callback<Message>) {
             }
         });
         let dropped = EventListener::new_with_options(&window, "drop", options, move |event| {
-            let file = first_file(&property(event, "dataTransfer"));
-            if let Some(file) = file.filter(|file| is_on_map || file.name().ends_with(".json")) {
-                event.prevent_default();
-                event.stop_propagation();
-                open(file, send.clone());
+            let files = files_of(&property(event, "dataTransfer"));
+            let Some(first) = files.first() else { return };
+            let target = property(event, "target");
+            if is_on_map || first.name().ends_with(".json") {
+                open(first.clone(), send.clone());
+            } else if is_editor(&target) {
+                drop_files(files, target.unchecked_into(), event.clone(), send.clone());
+            } else {
+                return;
             }
+            event.prevent_default();
+            event.stop_propagation();
         });
         move || drop((over, dropped))
     });
@@ -167,14 +173,9 @@ fn property(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()
 }
 
-/// Returns the first file of a file field or of a drop.
-fn first_file(source: &JsValue) -> Option<File> {
-    property(&property(source, "files"), "0").dyn_into().ok()
-}
-
 fn open(file: File, send: Callback<Message>) {
-    // One byte beyond the limit shows that a file is too large.
-    let start = file.slice_with_i32_and_i32(0, progress_file::MOST_BYTES as i32 + 1);
-    let bytes = async { Some(Uint8Array::new(&start.ok()?.array_buffer().await.ok()?).to_vec()) };
-    busy::spawn(async move { send.emit(Message::Learn(LearnMessage::OpenProgress(bytes.await))) });
+    busy::spawn(async move {
+        let text = files::read(&file, MOST_WORK_MB).await;
+        send.emit(Message::Learn(LearnMessage::OpenProgress(text)));
+    });
 }

@@ -12,9 +12,10 @@ use super::programs::{ProgramVerdict, Submission};
 use super::{Homework, HomeworkTask};
 use crate::page::places::teach::exercise::Work;
 use crate::page::places::teach::judge::{Solution, judge_on_page};
-use crate::page::places::teach::results::line;
+use crate::page::places::teach::results::spreadsheet;
 use crate::page::shell::scripts;
 use crate::page::state::State;
+use crate::page::widgets::files::UnreadFile;
 
 /// The maximum number of hand-ins, which equals a class's limit on phones.
 pub(super) const MOST_HAND_INS: usize = 500;
@@ -68,6 +69,7 @@ pub(super) enum HandInError {
     /// A damaged code: the file, the code's number in that file, and the student's name.
     Damaged(String, usize, String),
     Full,
+    Unread(UnreadFile),
 }
 
 /// A student's result in one task.
@@ -122,7 +124,7 @@ impl Marking {
         self.hand_ins.push(hand_in);
     }
 
-    fn complain(&mut self, trouble: HandInError) {
+    pub(super) fn complain(&mut self, trouble: HandInError) {
         if !self.troubles.contains(&trouble) && self.troubles.len() < MOST_HAND_INS {
             self.troubles.push(trouble);
         }
@@ -227,7 +229,7 @@ impl Marking {
             head.push(title.clone());
             head.extend(details.iter().map(|detail| format!("{title} ({})", detail.say(lang))));
         }
-        let mut text = String::from('\u{feff}') + &line(&head);
+        let mut rows = vec![head];
         for (name, marks) in self.rows(lang) {
             let mut row = vec![name.to_owned(), solved(&marks).to_string()];
             for mark in &marks {
@@ -238,9 +240,9 @@ impl Marking {
                     row.push(mark.program.unwrap_or_default().into());
                 }
             }
-            text += &line(&row);
+            rows.push(row);
         }
-        text
+        spreadsheet(&rows)
     }
 }
 
@@ -304,6 +306,7 @@ impl HandInError {
     pub(super) fn say(&self, lang: Lang) -> String {
         let (names, text) = match self {
             HandInError::Full => return fill(FULL.say(lang), &[MOST_HAND_INS.to_string()]),
+            HandInError::Unread(file) => return file.say(lang),
             HandInError::NoCode(file) => (["", file], NO_CODE.say(lang).into()),
             HandInError::Damaged(file, number, name) => {
                 ([name.as_str(), file], fill(DAMAGED.say(lang), &[number.to_string()]))

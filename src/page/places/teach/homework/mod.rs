@@ -17,7 +17,9 @@ use super::judge;
 use crate::page::shell::place::{Place, Screen};
 use crate::page::shell::route::Route;
 use crate::page::state::State;
+use crate::page::widgets::files::UnreadFile;
 pub(crate) use code::has_code;
+use marking::HandInError;
 use programs::{LONGEST_PROGRAM, ProgramVerdict};
 pub(crate) use task::HomeworkTask;
 
@@ -51,6 +53,8 @@ pub(crate) enum HomeworkMessage {
     Set(Vec<HomeworkTask>, bool),
     /// Add the codes in a text. The fields are the file's name, which may be empty, and the text.
     Collect(String, String),
+    /// List a file that gave no text among the troubles.
+    Unread(UnreadFile),
     /// Judge the next batch of hand-ins.
     Judge,
     /// The worker has finished with a program.
@@ -184,6 +188,7 @@ impl State {
             HomeworkMessage::Name(name) => self.learn.homework.name = name,
             HomeworkMessage::Set(tasks, is_set) => marking.set(&tasks, is_set),
             HomeworkMessage::Collect(file, text) => marking.collect(&file, &text),
+            HomeworkMessage::Unread(file) => marking.complain(HandInError::Unread(file)),
             HomeworkMessage::Judge => marking.judge_some(),
             HomeworkMessage::Judged(verdict) => marking.verdicts.push(verdict),
             HomeworkMessage::Watch(row, exercise) => self.watch_hand_in(row, &exercise),

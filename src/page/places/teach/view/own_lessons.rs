@@ -2,9 +2,6 @@
 
 use faultline_engine::words::Text;
 use faultline_lessons::find;
-use gloo::events::EventListener;
-use wasm_bindgen::JsCast;
-use web_sys::CustomEvent;
 use yew::prelude::*;
 
 use super::{OWN_LESSONS, rehearsal, sending};
@@ -13,10 +10,11 @@ use crate::page::places::teach::TeachMessage;
 use crate::page::player::run::Run;
 use crate::page::shell::view::storage_warning::StorageWarning;
 use crate::page::state::message::Message;
+use crate::page::state::notice::Notice;
 use crate::page::state::{Act, CourseAct};
-use crate::page::widgets::browser::run_script;
 use crate::page::widgets::context::{Link, use_act, use_lang, use_send};
 use crate::page::widgets::download::download;
+use crate::page::widgets::files::{MOST_CODE_MB, read_all, take_chosen};
 use crate::page::widgets::jump::jump_to;
 use crate::page::widgets::prose::prose;
 use crate::page::widgets::{busy, on_click};
@@ -33,8 +31,6 @@ const OPEN: Text = Text::new("Open lesson files", "打开课程文件");
 const EDIT: Text = Text::new("Edit", "编辑");
 const SAVE: Text = Text::new("Save as a file", "保存为文件");
 const REMOVE: Text = Text::new("Remove", "删除");
-
-const FILES: &str = "lesson-files";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct OwnLessonsProps {
@@ -84,7 +80,7 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new, run }: &OwnLessonsProps
                     <div class="buttons-row">
                         if let Some(run) = run.clone() { <MakeLesson {run} label={MAKE.say(lang)} kept={ids.clone()} /> }
                         <button type="button" onclick={sending(&send, TeachMessage::Write)}>{ WRITE.say(lang) }</button>
-                        <label>{ OPEN.say(lang) }<input id={FILES} type="file" multiple=true onchange={read_files(FILES)} /></label>
+                        <label>{ OPEN.say(lang) }<input type="file" multiple=true onchange={keep_files(act.clone())} /></label>
                     </div>
                 </li>
             </ul>
@@ -92,26 +88,18 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new, run }: &OwnLessonsProps
     }
 }
 
-/// Returns a handler that makes `static/files.js` read the files of input `field`. Each file
-/// arrives in an event named `field`.
-pub(crate) fn read_files(field: &'static str) -> Callback<Event> {
-    // A script runs only once per URL, so add a timestamp.
-    Callback::from(move |_| {
-        drop(run_script(&format!("static/files.js?{}#{field}", js_sys::Date::now())))
-    })
-}
-
-/// Keeps the lessons whose files static/files.js has read.
-#[hook]
-pub(crate) fn use_lesson_files(act: &Callback<Act>) {
-    use_effect_with(act.clone(), |act| {
+/// Returns a handler that keeps the lessons in the chosen files.
+fn keep_files(act: Callback<Act>) -> Callback<Event> {
+    Callback::from(move |event| {
         let act = act.clone();
-        let heard = EventListener::new(&gloo::utils::window(), FILES, move |event| {
-            let text = event.dyn_ref::<CustomEvent>().and_then(|event| {
-                event.detail().unchecked_into::<js_sys::Array>().get(1).as_string()
-            });
-            act.emit(Act::Course(CourseAct::Keep(text.unwrap_or_default())));
+        read_all(take_chosen(&event), MOST_CODE_MB, move |texts, unread| {
+            for file in texts {
+                act.emit(Act::Course(CourseAct::Keep(file.text)));
+            }
+            // This comes last, because keeping a lesson clears the notice.
+            if !unread.is_empty() {
+                act.emit(Act::Notice(Some(Notice::Unread(unread))));
+            }
         });
-        move || drop(heard)
-    });
+    })
 }

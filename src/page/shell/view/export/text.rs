@@ -1,5 +1,6 @@
 //! Exports to paste elsewhere: Mermaid, and the code that embeds a run.
 
+use faultline_engine::words::text::escaped;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::run_text::RunTextAsk;
 use wasm_bindgen::JsValue;
@@ -27,8 +28,7 @@ pub(super) async fn mermaid(ask: &RunTextAsk) -> Result<String, JsValue> {
 
 /// Returns the `<iframe>` that embeds `link`. The link must not have a query yet, which holds for shared links.
 pub(super) fn iframe(link: &str, query: &str) -> String {
-    let src =
-        link.replacen('#', &format!("?{query}#"), 1).replace('&', "&amp;").replace('"', "&quot;");
+    let src = escaped(&link.replacen('#', &format!("?{query}#"), 1));
     format!(r#"<iframe src="{src}" title="Faultline" width="960" height="540"></iframe>"#)
 }
 

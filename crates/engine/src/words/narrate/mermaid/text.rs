@@ -1,5 +1,7 @@
 //! Escapes and wraps text, so that Mermaid shows it literally in a label.
 
+use unicode_width::UnicodeWidthStr;
+
 /// The length limit of a label. A longer text is truncated, and ends with an ellipsis.
 const MOST_CHARACTERS: usize = 300;
 /// The characters that begin a statement, a comment, a directive, markup or a formula in Mermaid.
@@ -17,7 +19,7 @@ pub(super) fn wrapped(text: &str, columns: usize) -> String {
     let hides_colons = KEYWORDS.iter().any(|word| text.to_ascii_lowercase().contains(word));
     let (mut label, mut column) = (String::new(), 0);
     for word in text.split_inclusive([' ', '，', '：', '；', '、']) {
-        let width: usize = word.chars().map(|letter| 1 + usize::from(letter >= '\u{2e80}')).sum();
+        let width = word.width();
         if column > 0 && column + width > columns {
             label = format!("{}<br/>", label.trim_end());
             column = 0;

@@ -5,10 +5,7 @@ use faultline_engine::words::{Lang, Text};
 use faultline_lessons::chapters::{CHAPTERS, Chapter};
 use faultline_lessons::exercise::{Exercise, ExerciseKind};
 use faultline_lessons::levels::{self, Level};
-use gloo::events::EventListener;
-use js_sys::Array;
-use wasm_bindgen::JsCast;
-use web_sys::{CustomEvent, HtmlTextAreaElement};
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::judging::use_program_judge;
@@ -16,7 +13,6 @@ use crate::page::places::learn::repair;
 use crate::page::places::teach::homework::marking::{Marking, NAME, SOLVED, TaskResult, solved};
 use crate::page::places::teach::homework::{HomeworkMessage, HomeworkTask};
 use crate::page::places::teach::view::class::{link_for_others, links_are_local};
-use crate::page::places::teach::view::own_lessons::read_files;
 use crate::page::shell::route::Route;
 use crate::page::shell::view::share::{COPY_OF, Copied, LOCAL};
 use crate::page::shell::view::storage_warning::StorageWarning;
@@ -24,6 +20,7 @@ use crate::page::state::message::Message;
 use crate::page::widgets::busy;
 use crate::page::widgets::context::{use_lang, use_send};
 use crate::page::widgets::download::download;
+use crate::page::widgets::files::{MOST_WORK_MB, read_all, take_chosen};
 use crate::page::widgets::prose::prose;
 
 const SET: Text = Text::new("Set it", "布置");
@@ -48,9 +45,6 @@ const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");
 const REMEDY: Text = Text::new("Save the table as CSV.", "请把表格保存为 CSV。");
 const FORGET: Text = Text::new("Clear the table", "清空表格");
 
-/// The id of the file input, and the name of the event with which `static/files.js` delivers each file.
-const FILES: &str = "hand-in-files";
-
 #[derive(Properties, PartialEq)]
 pub(crate) struct TrainerProps {
     pub(crate) marking: Marking,
@@ -64,16 +58,6 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
         let judge = move || send.emit(Message::Homework(HomeworkMessage::Judge));
         let timer = (*waiting > 0).then(|| busy::draw_after(0, judge));
         move || drop(timer)
-    });
-    use_effect_with(send.clone(), |send| {
-        let send = send.clone();
-        let files = EventListener::new(&gloo::utils::window(), FILES, move |event| {
-            let Some(event) = event.dyn_ref::<CustomEvent>() else { return };
-            let detail: Array = event.detail().unchecked_into();
-            let [file, text] = [0, 1].map(|nth| detail.get(nth).as_string().unwrap_or_default());
-            send.emit(Message::Homework(HomeworkMessage::Collect(file, text)));
-        });
-        move || drop(files)
     });
     let send = send.reform(Message::Homework);
     let (next_program, programs) = marking.waiting_programs();
@@ -116,7 +100,7 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
                 <h3>{ COLLECT.say(lang) }</h3>
                 <p>{ NO_EXAM.say(lang) }</p>
                 <textarea aria-label={PASTE.say(lang)} placeholder={PASTE.say(lang)} oninput={paste} />
-                <label class="drop">{ DROP.say(lang) }<input id={FILES} type="file" multiple=true onchange={read_files(FILES)} /></label>
+                <label class="drop">{ DROP.say(lang) }<input type="file" multiple=true onchange={collect_files(send.clone())} /></label>
                 <div role="status">
                     if waiting > 0 { <p>{ fill(JUDGING.say(lang), &[waiting.to_string()]) }</p> }
                     for trouble in &marking.troubles { <p class="wrong">{ trouble.say(lang) }</p> }
@@ -125,6 +109,21 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
             { table(lang, marking, waiting == 0, &send) }
         </div>
     }
+}
+
+/// Returns a handler that collects the codes in the chosen files.
+fn collect_files(send: Callback<HomeworkMessage>) -> Callback<Event> {
+    Callback::from(move |event| {
+        let send = send.clone();
+        read_all(take_chosen(&event), MOST_WORK_MB, move |texts, unread| {
+            for file in texts {
+                send.emit(HomeworkMessage::Collect(file.name, file.text));
+            }
+            for file in unread {
+                send.emit(HomeworkMessage::Unread(file));
+            }
+        });
+    })
 }
 
 /// Draws the boxes of a chapter: its whole review, and each exercise.
