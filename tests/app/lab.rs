@@ -62,7 +62,7 @@ fn a_copied_answer_stands_alone_and_keeps_text_as_text() {
     );
     assert_copies_in_order(
         &format!("{sql}-- never: <b>|*\nSELECT * FROM t WHERE n < 0;\n"),
-        &["**Broken", r"| ✗ \<b>\|\* |", "Statement by statement", "<details>"],
+        &["**No race is needed", r"| ✗ \<b>\|\* |", "Statement by statement", "<details>"],
     );
 }
 

@@ -9,3 +9,4 @@ mod faults;
 pub mod key_moments;
 pub mod scene;
 pub mod stage;
+pub mod typeset;

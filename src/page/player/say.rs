@@ -129,6 +129,7 @@ pub(crate) fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
         Notice::Link(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[LINK_BAD.say(lang), why]),
         Notice::Linked(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[OPENED.say(lang), why]),
         Notice::Plain(why) => why.clone(),
+        Notice::Unread(files) => Vec::from_iter(files.iter().map(|file| file.say(lang))).join(" "),
         Notice::Unmet(all) => all.first().map(|one| narrate::unmet(lang, one)).unwrap_or_default(),
         Notice::Asking => ASKING.say(lang).to_owned(),
         Notice::Lost { parts, in_editor } => lost(lang, parts, *in_editor),
