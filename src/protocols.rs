@@ -1,8 +1,9 @@
 //! What a protocol is made of, and the arenas in which it can run.
 //!
-//! A protocol is an [`Entry`]. Its nodes are [actors](actor), and each arena's `open` puts them among its customers and banks.
+//! A protocol is an [`Entry`]. Its nodes are [actors](actor), and each arena's `open` puts them among its
+//! customers and banks.
 
-pub use faultline_protocols::{Arena, Entry, Glance, Never, Role, Row};
+pub use faultline_protocols::{Arena, Entry, Glance, HashRing, HashedKey, Never, Role, Row};
 
 /// The program of a node, and what it can do.
 pub mod actor {
@@ -37,14 +38,15 @@ pub mod cache {
 /// What the stage shows of a node.
 pub mod card {
     pub use faultline_protocols::card::{
-        Card, Cell, Code, Item, LockState, Machine, Slip, Stamp, Table, Tally,
+        Backing, Card, Cell, Code, Item, LockRecord, LockState, Machine, PlanStep, Progress,
+        RecordKind, Slip, Stamp, StateBar, Table, TableRow, Tally,
     };
 }
 
 /// The arena in which a service moves money between banks.
 pub mod commit {
     pub use faultline_protocols::commit::{
-        ARENA, LAWS, Nodes, SERVICE, TRANSFER, WORKLOAD, Workload,
+        ARENA, LAWS, Nodes, Payers, SERVICE, TRANSFER, WORKLOAD, Workload,
     };
 
     /// A bank's database, with transactions that it can prepare.
@@ -58,6 +60,11 @@ pub mod commit {
     pub mod wire {
         pub use faultline_protocols::commit::wire::Request;
     }
+}
+
+/// The kinds of events that scripts can wait for, and that cards can count.
+pub mod event {
+    pub use faultline_protocols::event::Verb;
 }
 
 /// The arena in which workers race to charge one order.
@@ -86,7 +93,7 @@ pub mod queue {
 /// The switches and quantities of a protocol.
 pub mod settings {
     pub use faultline_protocols::settings::{
-        Choice, Knobs, Quantity, Range, SettingError, Settings, Switch,
+        Choice, Knobs, Quantity, Range, Setting, SettingError, Settings, Switch, Value,
     };
 }
 
@@ -97,5 +104,7 @@ pub mod simulation {
 
 /// What messages and timers say about themselves.
 pub mod wording {
-    pub use faultline_protocols::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
+    pub use faultline_protocols::wording::{
+        MessageWords, Phrase, Subject, Timed, TimerWords, Worded,
+    };
 }

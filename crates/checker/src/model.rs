@@ -12,8 +12,10 @@ use faultline_kernel::Fingerprint;
 pub trait Model: Clone + Sync {
     /// A state of the system. It should hold no history, so that states with the same future behaviour are merged.
     type State: Clone + Eq + Hash + Send + Sync;
+    /// A step from one state to the next. Counterexamples list these.
     type Action: Clone + Debug + PartialEq + Send + Sync;
 
+    /// Lists the states in which a run can begin.
     fn initial_states(&self) -> Vec<Self::State>;
 
     /// Appends the actions that are enabled in `state` to `actions`.
@@ -22,6 +24,7 @@ pub trait Model: Clone + Sync {
     /// Returns the state after `action`, or `None` if the action turns out to be disabled.
     fn next_state(&self, state: &Self::State, action: &Self::Action) -> Option<Self::State>;
 
+    /// Lists the properties to check. A report finds them by name.
     fn properties(&self) -> Vec<Property<Self>>;
 
     /// Returns whether a state is within the model's own bounds. States outside are checked, but not expanded.
@@ -58,6 +61,7 @@ pub trait Model: Clone + Sync {
     }
 }
 
+/// The states in which a [`Property`] must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Expectation {
     /// The property holds in every reachable state.
@@ -68,9 +72,12 @@ pub enum Expectation {
     Reachable,
 }
 
+/// A condition on a model's states that a search checks.
 pub struct Property<M: Model> {
     /// The property as a sentence, such as "a value is chosen".
     pub name: &'static str,
+    /// The states in which the condition must hold.
     pub expectation: Expectation,
+    /// The condition, as a test of one state.
     pub holds: fn(&M, &M::State) -> bool,
 }

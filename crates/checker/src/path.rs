@@ -4,26 +4,32 @@ use std::fmt;
 
 use crate::Model;
 
+/// A run of a model: a state, and the steps taken from it.
 #[derive(Clone, PartialEq)]
 pub struct Path<M: Model> {
+    /// The state before the first action.
     pub initial: M::State,
     /// Each action with the state after it.
     pub steps: Vec<(M::Action, M::State)>,
 }
 
 impl<M: Model> Path<M> {
+    /// Counts the actions. The run has one state more.
     pub fn len(&self) -> usize {
         self.steps.len()
     }
 
+    /// Tells whether the run has only its initial state.
     pub fn is_empty(&self) -> bool {
         self.steps.is_empty()
     }
 
+    /// Returns the final state, which is the initial one if there are no steps.
     pub fn last(&self) -> &M::State {
         self.steps.last().map_or(&self.initial, |(_, state)| state)
     }
 
+    /// Lists the actions in order, without the states.
     pub fn actions(&self) -> impl Iterator<Item = &M::Action> {
         self.steps.iter().map(|(action, _)| action)
     }

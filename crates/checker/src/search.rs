@@ -7,6 +7,7 @@ use crate::liveness::Liveness;
 use crate::sleep_sets::SleepSets;
 use crate::{Bounds, Expectation, Model, Property, Report, Statistics, Verdict, Why, all_threads};
 
+/// The order in which a search visits states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Strategy {
     /// Breadth-first search on several threads. Every counterexample is a shortest one.
@@ -50,10 +51,12 @@ impl<M: Model> Checker<M> {
         }
     }
 
+    /// Sets the order of the search. The default is breadth-first, without symmetry.
     pub fn strategy(self, strategy: Strategy) -> Checker<M> {
         Checker { strategy, ..self }
     }
 
+    /// Sets the limits at which the search gives up. By default there are none.
     pub fn bounds(self, bounds: Bounds) -> Checker<M> {
         Checker { bounds, ..self }
     }
@@ -69,6 +72,7 @@ impl<M: Model> Checker<M> {
         Checker { threads: threads.max(1), ..self }
     }
 
+    /// Prepares a search that you can run in slices.
     pub fn start(self) -> Search<M> {
         let states = match self.strategy {
             Strategy::SleepSets => States::SleepSets(SleepSets::new()),
@@ -96,6 +100,7 @@ impl<M: Model> Checker<M> {
         }
     }
 
+    /// Searches to the end, and blocks until then.
     pub fn run(self) -> Report<M> {
         self.start().run()
     }
@@ -157,14 +162,17 @@ pub struct Search<M: Model> {
 }
 
 impl<M: Model> Search<M> {
+    /// Returns the model that is being searched.
     pub fn model(&self) -> &M {
         &self.checker.model
     }
 
+    /// Returns the size of the search so far.
     pub fn progress(&self) -> Statistics {
         self.statistics
     }
 
+    /// Tells whether the search has ended, with verdicts or at a bound.
     pub fn is_over(&self) -> bool {
         matches!(self.stage, Stage::Over(_))
     }
@@ -179,11 +187,13 @@ impl<M: Model> Search<M> {
         !self.is_over()
     }
 
+    /// Runs the rest of the search, and blocks until it is over.
     pub fn run(mut self) -> Report<M> {
         while self.run_for(u64::MAX) {}
         self.report()
     }
 
+    /// Returns the results so far. A property that is still undecided is [`Verdict::Unfinished`].
     pub fn report(&self) -> Report<M> {
         let end = match self.stage {
             Stage::States(_) => End::Cut(Why::Stopped),

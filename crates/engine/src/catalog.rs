@@ -39,8 +39,11 @@ pub fn law(name: &str) -> Option<Law> {
 /// same worlds on every platform.
 #[derive(Clone, Debug)]
 pub struct Setup {
+    /// The protocol, built in or your own.
     pub entry: &'static Entry,
+    /// The values of the protocol's switches and quantities.
     pub settings: Settings,
+    /// The source of the run's random draws, such as the latencies of messages.
     pub seed: Seed,
 }
 

@@ -10,18 +10,18 @@ use crate::time::{Jump, Rate, Span};
 /// which protocol they belong to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action {
+    /// Only time passes.
     Elapse,
     /// A message arrives. It is lost if the receiver has crashed or the link is cut.
     Deliver(InFlight),
+    /// The network loses a message.
     Drop(InFlight),
     /// The network duplicates a message. This is refused on a FIFO link.
     Duplicate(InFlight),
+    /// The network holds a message back by this much more time.
     Delay(InFlight, Span),
     /// A timer of a running node fires, even if it is not due. `timer` is its index among the node's timers.
-    Fire {
-        node: NodeId,
-        timer: u16,
-    },
+    Fire { node: NodeId, timer: u16 },
     /// A client gives the protocol's command with this index.
     Command(u16),
     /// The node crashes, and loses its memory, timers and unsynced writes.
@@ -32,14 +32,12 @@ pub enum Action {
     },
     /// A crash is planned: the node sends `sends` more messages, and crashes in the middle of a step when it tries to
     /// send the next one. One value of `sends` is reserved: [`Action::SAVING`].
-    CrashSending {
-        node: NodeId,
-        sends: u16,
-    },
+    CrashSending { node: NodeId, sends: u16 },
     /// A crashed node starts again from its disk.
     Restart(NodeId),
     /// The process stops, as in a long garbage collection. Its inputs wait until it resumes.
     Pause(NodeId),
+    /// A paused node continues, with its memory intact.
     Resume(NodeId),
     /// The node's time of day is set.
     Jump(NodeId, Jump),
@@ -47,6 +45,7 @@ pub enum Action {
     Skew(NodeId, Rate),
     /// The link from the first node to the second is cut. The opposite direction is not affected.
     Cut(NodeId, NodeId),
+    /// The cut link from the first node to the second works again. The opposite direction is not affected.
     Heal(NodeId, NodeId),
 }
 

@@ -9,6 +9,7 @@ use crate::time::{Dated, Rate, Span};
 /// The behaviour of a link in one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Link {
+    /// The order in which messages arrive.
     pub delivery: Delivery,
     /// The shortest and the longest time that a message takes.
     pub latency: (Span, Span),

@@ -8,11 +8,12 @@ use litemap::LiteMap;
 use crate::size::{Shared, row};
 use crate::time::{Countdown, Dated, Jump, Rate, Span};
 
-/// A node's position in [`Protocol::nodes`](crate::Protocol::nodes).
+/// A node's position among the nodes of its run, counted from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u8);
 
 impl NodeId {
+    /// Returns the id as an index into a list of all nodes.
     pub const fn index(self) -> usize {
         self.0 as usize
     }

@@ -10,6 +10,7 @@ use crate::text::Text;
 pub enum Phrase {
     /// Text that is the same in every language, such as a number, a name or a key.
     Data(String),
+    /// A duration, which is written in the reader's language.
     Time(Span),
     /// A translated template, and the value for each `{}` in it.
     Words(Text, Vec<Phrase>),

@@ -9,6 +9,7 @@ use std::hash::{Hash, Hasher};
 pub struct Rare<T>(pub T);
 
 impl<T: Copy> Rare<T> {
+    /// Replaces the value with `given`, or keeps it if that is `None`.
     pub fn update(&mut self, given: Option<T>) {
         self.0 = given.unwrap_or(self.0);
     }

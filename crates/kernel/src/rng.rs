@@ -14,6 +14,7 @@ use crate::time::Span;
 /// The seed that determines every random draw of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Seed {
+    /// Draws are pseudo-random, and depend on this number and the step.
     Number(u64),
     /// Every draw gives the lowest value. Exhaustive searches use this so that equal worlds have equal successors,
     /// regardless of the step number.
@@ -21,6 +22,7 @@ pub enum Seed {
 }
 
 impl Seed {
+    /// Returns the generator for one step. It does not depend on the draws of earlier steps.
     pub fn rng(self, step: u64) -> Rng {
         match self {
             Seed::Number(seed) => Rng::Seeded(Pcg32::new(seed, step)),
@@ -28,6 +30,7 @@ impl Seed {
         }
     }
 
+    /// Returns the seed with the next number. After [`Seed::Least`] comes 1.
     pub fn next(self) -> Seed {
         match self {
             Seed::Number(seed) => Seed::Number(seed.wrapping_add(1)),

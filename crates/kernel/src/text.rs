@@ -15,10 +15,13 @@ use std::fmt;
     serde::Serialize,
     serde::Deserialize,
 )]
+/// A language that Faultline speaks.
 #[serde(rename_all = "lowercase")]
 pub enum Lang {
+    /// English, the default.
     #[default]
     En,
+    /// Simplified Chinese.
     Zh,
 }
 
@@ -42,6 +45,7 @@ impl Lang {
         }
     }
 
+    /// Returns the language's name in that language.
     pub const fn endonym(self) -> &'static str {
         match self {
             Lang::En => "English",
@@ -71,15 +75,19 @@ impl Lang {
 /// The same text in every language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Text {
+    /// The text in English.
     pub en: &'static str,
+    /// The text in Simplified Chinese.
     pub zh: &'static str,
 }
 
 impl Text {
+    /// Pairs an English text with its Chinese version.
     pub const fn new(en: &'static str, zh: &'static str) -> Text {
         Text { en, zh }
     }
 
+    /// Returns the text in `lang`, with any placeholders unfilled.
     pub const fn say(self, lang: Lang) -> &'static str {
         match lang {
             Lang::En => self.en,

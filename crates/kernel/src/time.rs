@@ -14,24 +14,29 @@ use crate::text::Text;
 pub struct Span(u64);
 
 impl Span {
+    /// No time at all.
     pub const ZERO: Span = Span(0);
 
     /// The longest span in a script or a link: 1,000 hours. Sums of two stay far from overflow, even
     /// after scaling by a clock's rate.
     pub const LONGEST: Span = Span::s(3_600_000);
 
+    /// Makes a span from microseconds.
     pub const fn us(us: u64) -> Span {
         Span(us)
     }
 
+    /// Makes a span from milliseconds.
     pub const fn ms(ms: u64) -> Span {
         Span(ms * 1_000)
     }
 
+    /// Makes a span from seconds.
     pub const fn s(s: u64) -> Span {
         Span(s * 1_000_000)
     }
 
+    /// Returns the span in microseconds, exactly.
     pub const fn as_us(self) -> u64 {
         self.0
     }
@@ -41,10 +46,12 @@ impl Span {
         self.0.div_ceil(1_000)
     }
 
+    /// Returns the span in seconds, with their fraction.
     pub fn as_s(self) -> f64 {
         self.0 as f64 / 1e6
     }
 
+    /// Tells whether the span is [`Span::ZERO`].
     pub const fn is_zero(self) -> bool {
         self.0 == 0
     }
@@ -158,6 +165,7 @@ impl FromStr for Span {
 pub struct Rate(u16);
 
 impl Rate {
+    /// The rate of a clock that is neither fast nor slow.
     pub const TRUE: Rate = Rate(1000);
 
     /// Creates a rate. Returns `None` unless `permille` is from 100 (ten times too slow) to 10,000 (ten times too
@@ -169,6 +177,7 @@ impl Rate {
         }
     }
 
+    /// Returns the rate in thousandths of true time.
     pub const fn as_permille(self) -> u16 {
         self.0
     }
@@ -187,6 +196,7 @@ impl Countdown {
         Countdown(span.0 * 1_000)
     }
 
+    /// Returns the remaining time in nanoseconds of the node's clock.
     pub const fn as_ns(self) -> u64 {
         self.0
     }
@@ -219,7 +229,9 @@ impl Countdown {
 /// A change of a node's time of day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Jump {
+    /// The clock is set ahead by this much, so dates come sooner.
     Forward(Span),
+    /// The clock is set back by this much, so dates come later.
     Back(Span),
 }
 
@@ -278,6 +290,7 @@ pub trait Dated {
         false
     }
 
+    /// Calls the function on every date in the data. If you implement this, implement [`Dated::is_dated`] too.
     fn each_date(&mut self, _change: &mut dyn FnMut(&mut Countdown)) {}
 
     /// Shifts the dates on a disk when its node's time of day is set.

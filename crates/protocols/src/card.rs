@@ -17,16 +17,25 @@ use crate::{Glance, HashRing, Role, Row};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Machine {
+    /// A customer's device.
     Phone,
+    /// A merchant's system.
     Shop,
+    /// A process that takes jobs.
     Worker,
+    /// A service that directs a transaction.
     Coordinator,
+    /// One of several servers that keep the same data.
     Replica,
+    /// A server of no more specific kind.
     Server,
+    /// A store of copies, such as memcached.
     Cache,
     /// A machine that watches others: a monitor, an auditor, a reaper.
     Watcher,
+    /// A store of records.
     Database,
+    /// A keeper of accounts.
     Bank,
 }
 
@@ -60,9 +69,13 @@ impl Machine {
 /// The content of a node's card at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Card {
+    /// The node's role in the protocol, such as `coordinator`, if its name does not show that.
     pub role: Option<Phrase>,
+    /// A short status that follows the role, such as `term 4`.
     pub status: Option<Phrase>,
+    /// The placeholder for an empty memory, such as `no lock`.
     pub vacant: Option<Text>,
+    /// Whether the items already show the node's claims, so that the stage does not add them.
     pub shows_claims: bool,
     /// The labels of the run's most important amounts and locks, which are drawn large.
     pub large: Vec<Phrase>,
@@ -71,7 +84,9 @@ pub struct Card {
     /// The proposals that the node supports, or `None` if it is not a voter. There are at most two, such as one for
     /// each phase, in order. The stage outlines majorities.
     pub backs: Option<Vec<Backing>>,
+    /// The items that a crash destroys.
     pub memory: Vec<Item>,
+    /// The items that the node has on disk.
     pub disk: Vec<Item>,
     /// The states that the timeline draws, at most one for each lane.
     pub bars: Vec<StateBar>,
@@ -83,6 +98,7 @@ pub struct Card {
 pub struct StateBar {
     /// The node on whose lane the bar is drawn. `None` for the card's own node.
     pub lane: Option<NodeId>,
+    /// The kind of state, such as tentative or done.
     pub stamp: Stamp,
     /// The full text, and a short text for a narrow bar.
     pub texts: [Phrase; 2],
@@ -150,6 +166,7 @@ impl From<Glance> for Card {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Item {
+    /// A lock that this node manages, with its holder and those who wait.
     Lock(LockState),
     /// A speech bubble with a belief that no claim expresses, such as `I am the primary`.
     Thought(Phrase),
@@ -157,14 +174,19 @@ pub enum Item {
     Token(Phrase, Phrase),
     /// Money, with its owner or its label.
     Amount(Phrase, Cents),
+    /// A one-line record, such as a booking.
     Slip(Slip),
     /// A labelled line between slips that marks a reader's position, such as `relay is here`.
     Position(Phrase),
     /// A queue's label and its entries, front first. Each entry has a text, and the node that it belongs to.
     Queue(Phrase, Vec<(Phrase, Option<NodeId>)>),
+    /// A replicated log, oldest entry first.
     Log(Vec<Cell>),
+    /// The votes that this node collects.
     Tally(Tally),
+    /// The SQL statement that this node is at.
     Code(Code),
+    /// A database table, with the locks on its rows.
     Table(Table),
     /// The time of day on this node's clock. The stage supplies the value.
     Clock,
@@ -174,11 +196,13 @@ pub enum Item {
     Fact(Phrase, Phrase),
     /// Empty space for a slip that may appear later, so that the card's size does not reveal the outcome.
     Space,
+    /// The steps of a saga, in order.
     Plan(Vec<PlanStep>),
     /// A page in a browser. The slip's label is the page's title, and the slip's value is the text of its button.
     Page(Slip),
     /// A group of people: what they are doing, and how many they are.
     Crowd(Phrase, usize),
+    /// A hash ring that maps keys to nodes.
     Ring(HashRing),
 }
 
@@ -192,14 +216,17 @@ impl Item {
         }
     }
 
+    /// Makes an [`Item::Token`], and converts the arguments to phrases.
     pub fn token(label: impl Into<Phrase>, number: impl Into<Phrase>) -> Item {
         Item::Token(label.into(), number.into())
     }
 
+    /// Makes an [`Item::Amount`], and converts the label to a phrase.
     pub fn amount(label: impl Into<Phrase>, amount: Cents) -> Item {
         Item::Amount(label.into(), amount)
     }
 
+    /// Makes an [`Item::Fact`], and converts the arguments to phrases.
     pub fn fact(label: impl Into<Phrase>, value: impl Into<Phrase>) -> Item {
         Item::Fact(label.into(), value.into())
     }
@@ -210,6 +237,7 @@ impl Item {
 pub struct LockState {
     /// The name of the locked resource, such as `alice`, if there are several locks. A named lock is drawn on one line.
     pub name: Option<Phrase>,
+    /// The holder on record, or `None` if the lock is free.
     pub holder: Option<NodeId>,
     /// The time left on the lease, by the clock of the node that manages the lock.
     pub left: Option<Span>,
@@ -222,12 +250,15 @@ pub struct LockState {
 /// The file, znode or key that a lock consists of.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LockRecord {
+    /// The kind of record, which decides how it is drawn.
     pub kind: RecordKind,
+    /// The file's name, the znode's path, or the key.
     pub name: String,
     /// A detail shown beside the lock's owner, such as `rev 2`.
     pub detail: Option<Phrase>,
 }
 
+/// The kind of a [`LockRecord`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordKind {
     /// A lock file, which can become stale.
@@ -243,30 +274,39 @@ pub enum RecordKind {
 pub struct Backing {
     /// A short description of the vote, such as `accepted 1a`.
     pub label: Phrase,
+    /// The node whose proposal the voter supports.
     pub of: NodeId,
 }
 
 /// A step of a saga's plan. The action and the compensation each have a name, and a stamp once they have started.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlanStep {
+    /// The step's work, such as a debit.
     pub action: (Phrase, Option<Stamp>),
+    /// The work that undoes the action, such as a refund.
     pub compensation: (Phrase, Option<Stamp>),
 }
 
 /// A one-line record on a card, such as a table row, a booking or a logged decision.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slip {
+    /// The thing that the record is about, such as `order 42`.
     pub label: Phrase,
+    /// The record's content, such as an amount or a decision.
     pub value: Phrase,
+    /// The record's state, such as open or done.
     pub stamp: Stamp,
+    /// The node that wrote or holds the record.
     pub by: Option<NodeId>,
     pub(crate) payment: Option<PaymentId>,
+    /// The time until the record expires. If it is set, the slip shows the expiry instead of its value.
     pub left: Option<Span>,
     /// Whether `left` is unaffected by jumps of this node's clock, because other nodes' clocks decide the expiry.
     pub ignores_jumps: bool,
 }
 
 impl Slip {
+    /// Makes a slip with no author and no expiry.
     pub fn new(label: impl Into<Phrase>, value: impl Into<Phrase>, stamp: Stamp) -> Slip {
         Slip {
             label: label.into(),
@@ -307,9 +347,11 @@ impl From<Slip> for Item {
 /// The state of a [`Slip`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stamp {
+    /// Begun, but not decided yet.
     Open,
     /// Written in a transaction that has not committed.
     Tentative,
+    /// Completed as intended.
     Done,
     /// Correctly declined, aborted or undone.
     Refused,
@@ -326,6 +368,7 @@ pub struct Cell {
     pub term: Option<(Text, u32)>,
     /// The entry's content in at most nine characters, such as `deposit 1` or `no-op`.
     pub text: Phrase,
+    /// Whether the entry moves money, unlike a no-op. Such an entry is drawn in bold.
     pub is_payment: bool,
     /// Whether this node knows that the entry is committed.
     pub is_committed: bool,
@@ -338,18 +381,21 @@ pub struct Tally {
     pub label: Phrase,
     /// Each voter's yes or no, once it has arrived.
     pub votes: Vec<(NodeId, Option<bool>)>,
+    /// The number of yes votes that the node needs.
     pub needed: usize,
 }
 
 /// A node's progress in an SQL transaction. The stage adds the values that the node has read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Code {
+    /// The point that the transaction has reached.
     pub progress: Progress,
     /// The statement that runs next or is waiting for its result, with its values.
     pub sql: String,
 }
 
 impl Code {
+    /// Returns the keyword of the statement that runs next or awaits its result, if there is one.
     pub fn keyword(&self) -> Option<&'static str> {
         if let Progress::Before(keyword) | Progress::Sent(keyword) = self.progress {
             Some(keyword)
@@ -359,6 +405,7 @@ impl Code {
     }
 }
 
+/// The point that an SQL transaction has reached, for a [`Code`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// The keyword of the next statement, which a scheduler may run.
@@ -367,20 +414,27 @@ pub enum Progress {
     Sent(&'static str),
     /// The reason why there is neither a statement to run nor a result.
     Idle(Phrase),
+    /// The transaction has ended, and its writes are kept.
     Committed,
+    /// The transaction was undone. The phrase is the status to show.
     RolledBack(Phrase),
 }
 
 /// A table of a database.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
+    /// The table's name in SQL.
     pub name: String,
+    /// The columns' names, in the order of each row's cells.
     pub columns: Vec<String>,
+    /// The rows to draw. A row may appear in several versions.
     pub rows: Vec<TableRow>,
 }
 
+/// One version of a row of a [`Table`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableRow {
+    /// The values as text, one for each column.
     pub cells: Vec<String>,
     /// The node that wrote or sees this version of the row, with a label. `None` for the committed version.
     pub note: Option<(NodeId, Text)>,

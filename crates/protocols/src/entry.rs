@@ -12,9 +12,11 @@ use crate::trial::Trials;
 pub struct Arena {
     /// The arena's name in scripts.
     pub id: &'static str,
+    /// The arena's heading on the page.
     pub title: Text,
     /// The laws that runs are checked against, the most serious first.
     pub laws: &'static [Law],
+    /// The kinds of events that scripts can name, as in `when worker-a acquires`.
     pub verbs: &'static [&'static Verb],
     /// The template for a payment's name, such as `Order {id}`.
     pub payment: Text,
@@ -24,12 +26,15 @@ pub struct Arena {
     pub bars: Text,
     /// Describes a payment's current outcome.
     pub outcome: fn(&Payment) -> Outcome,
+    /// The fault scenarios with which every protocol of the arena is tested.
     pub trials: &'static Trials,
     /// The source files of the rules that the protocols share, relative to the arena's folder.
     pub sources: &'static [&'static str],
     /// The names of the arena's protocols, including any that this build leaves out.
     pub names: &'static [Name],
+    /// The built-in protocols in this build, in groups.
     pub protocols: &'static [&'static [Entry]],
+    /// The background notes on the built-in protocols.
     pub notes: &'static [&'static Notes],
 }
 

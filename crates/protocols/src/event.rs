@@ -68,6 +68,7 @@ impl From<Passing> for Happening {
 }
 
 impl Verb {
+    /// Makes an event of this kind. `numbers` are in the order of [`Verb::numbers`].
     pub fn of<const N: usize>(&'static self, numbers: [u64; N]) -> Event {
         debug_assert!(N <= self.numbers.len());
         Event { verb: self, numbers: self.numbers.iter().copied().zip(numbers).collect() }

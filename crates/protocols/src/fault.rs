@@ -3,12 +3,17 @@
 /// A fault that a search may inject. Recovery does not count as a fault, and may happen at any later time or never.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Fault {
+    /// A node loses its memory, its timers and its unsynced writes.
     Crash,
+    /// A node stops but keeps its memory, as in a long garbage collection.
     Pause,
     /// A link is cut in one direction.
     Cut,
+    /// A message is lost.
     Drop,
+    /// A message arrives twice. This cannot happen on a FIFO link.
     Duplicate,
+    /// A message arrives late.
     Delay,
     /// A node's wall clock jumps forward, to the time when a wall-clock timer is due or to a date that the clock is
     /// compared with.

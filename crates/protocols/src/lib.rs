@@ -93,11 +93,14 @@ pub static PLAYGROUNDS: &[&playground::Playground] = &[
 /// A line of a node's memory or disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
+    /// The name of the thing shown, such as `ledger`.
     pub label: Phrase,
+    /// The thing's current state.
     pub value: Phrase,
 }
 
 impl Row {
+    /// Makes a row from anything that converts to a phrase, such as a text or a number.
     pub fn new(label: impl Into<Phrase>, value: impl Into<Phrase>) -> Row {
         Row { label: label.into(), value: value.into() }
     }
@@ -129,6 +132,7 @@ pub struct Glance {
 }
 
 impl Glance {
+    /// Makes a summary from the lines of memory and disk. It has no badge, and is not busy.
     pub fn of(
         memory: impl IntoIterator<Item = Row>,
         disk: impl IntoIterator<Item = Row>,
@@ -148,16 +152,22 @@ impl Glance {
 pub struct HashRing {
     /// The name of the method that assigns keys to nodes.
     pub title: Text,
+    /// The nodes' names. Arcs and keys refer to a node by its index here.
     pub nodes: Vec<String>,
     /// The length and the owning node of each arc, from position 0. Empty if a key's position does not decide its node.
     pub parts: Vec<(u32, u8)>,
+    /// The keys to mark on the ring.
     pub keys: Vec<HashedKey>,
 }
 
+/// A key on a [`HashRing`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HashedKey {
+    /// The key as text.
     pub name: String,
+    /// The key's position on the ring.
     pub place: u32,
+    /// The key's owner, as an index into [`HashRing::nodes`].
     pub node: u8,
     /// The node that would own the key if the last node joined or left.
     pub otherwise: u8,

@@ -18,6 +18,7 @@ pub(super) const SIGNS_OF_LIFE: [Text; 4] = [HEARTBEAT, PING, REDIS_PING, PROBE]
 
 /// A message that can describe itself.
 pub trait Worded {
+    /// Returns the message's text on the wire, and its meaning.
     fn words(&self) -> MessageWords;
 
     /// Labels the message's envelope and its arrow, in about ten letters. By default, its first word on the wire.
@@ -40,6 +41,7 @@ fn first_word(wire: &str) -> Phrase {
 /// A message's text on the wire, and its meaning in plain words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageWords {
+    /// The message as the protocol writes it, such as `COMMIT`. It is not translated.
     pub wire: String,
     /// A clause without a subject that says what the sender does. The first `{}` is the recipient. It is `None` if the
     /// text on the wire is clear enough.
@@ -49,6 +51,7 @@ pub struct MessageWords {
 }
 
 impl MessageWords {
+    /// Pairs the text on the wire with the clause for [`MessageWords::means`].
     pub fn new(wire: impl Into<String>, means: impl Into<Phrase>) -> MessageWords {
         MessageWords { wire: wire.into(), means: Some(means.into()), gloss: None }
     }
@@ -64,6 +67,7 @@ impl MessageWords {
         MessageWords { wire: printed(&wire), means: means.map(Phrase::from), gloss: None }
     }
 
+    /// Adds an explanation to show beside a terse wire text.
     pub fn glossed(self, gloss: Text) -> MessageWords {
         MessageWords { gloss: Some(gloss), ..self }
     }
@@ -89,6 +93,7 @@ pub(crate) use says;
 
 /// A timer that can describe itself.
 pub trait Timed {
+    /// Returns the timer's name in scripts, and the texts that describe it.
     fn words(&self) -> TimerWords;
 }
 
@@ -124,6 +129,7 @@ impl Subject {
 /// of `fired`, the English text must begin with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimerWords {
+    /// The timer's name in scripts.
     pub name: String,
     /// A label of a few words.
     pub title: Text,
@@ -134,6 +140,7 @@ pub struct TimerWords {
     /// A clause without a subject that says that the timer was set, with `{after}` for its duration. It is `None` if
     /// setting the timer is not worth mentioning.
     pub set: Option<Text>,
+    /// The thing that the timer is for, which fills `{}` in the texts. It is empty by default.
     pub of: String,
     /// Whether a lease, or something else with a limited lifetime, expires when the timer fires.
     pub ends_lease: bool,
@@ -147,6 +154,7 @@ impl fmt::Display for TimerWords {
 }
 
 impl TimerWords {
+    /// Describes a timer that ends no lease, and whose setting is not mentioned.
     #[inline(never)]
     pub fn new(name: &str, title: Text, fired: Text) -> TimerWords {
         TimerWords {
@@ -167,14 +175,17 @@ impl TimerWords {
         self
     }
 
+    /// Returns the label, with `{}` filled in.
     pub fn title(&self) -> Phrase {
         self.title.with([self.of.clone().into()])
     }
 
+    /// Adds the clause that says that the timer was set, with `{after}` for its duration.
     pub fn set(self, set: Text) -> TimerWords {
         TimerWords { set: Some(set), ..self }
     }
 
+    /// Marks the timer as the end of a lease, or of something else with a limited lifetime.
     pub fn ends_lease(self) -> TimerWords {
         TimerWords { ends_lease: true, ..self }
     }

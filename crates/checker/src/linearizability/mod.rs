@@ -29,11 +29,13 @@ pub use model::Model;
 pub use search::Task;
 use search::{OrderSearch, Stopped};
 
+/// The result of checking a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// An order in which a single-threaded object gives the same results. It has every operation that
     /// completed, none that failed, and those open ones whose effect was seen.
     Linearizable(Vec<OperationId>),
+    /// No order explains the results.
     NotLinearizable(Refutation),
 }
 

@@ -45,7 +45,9 @@ use super::{OperationId, Task};
 pub trait Model {
     /// A condition that the object's value must meet at some moment.
     type State: Clone + Eq + Hash;
+    /// An operation, with its arguments.
     type Input: Clone + Eq + Hash;
+    /// The result that an operation returns.
     type Output: Clone + Eq + Hash;
 
     /// Returns the condition that every value meets.

@@ -29,7 +29,9 @@ const BACK: usize = 16;
 
 /// An operation to be placed.
 pub struct Task<'h, M: Model> {
+    /// The operation's number in its history.
     pub id: OperationId,
+    /// The request, with its arguments.
     pub input: &'h M::Input,
     /// The operation's result, or `None` if the operation is open and so need not be placed.
     pub output: Option<&'h M::Output>,

@@ -14,18 +14,22 @@ use crate::own_code::program::longest_timer;
 pub struct Faults([u8; Fault::ALL.len()]);
 
 impl Faults {
+    /// Zero faults of every kind.
     pub const NONE: Faults = Faults([0; Fault::ALL.len()]);
 
+    /// Sets the number for one kind of fault.
     #[must_use]
     pub const fn with(mut self, fault: Fault, most: u8) -> Faults {
         self.0[fault as usize] = most;
         self
     }
 
+    /// Returns the number for one kind of fault.
     pub const fn of(self, fault: Fault) -> u8 {
         self.0[fault as usize]
     }
 
+    /// Caps the number of each kind at `most`. The total may still be higher.
     #[must_use]
     pub fn at_most(self, most: u8) -> Faults {
         Faults(self.0.map(|one| one.min(most)))
@@ -44,6 +48,7 @@ impl Faults {
         Fault::ALL.into_iter().filter(move |fault| self.of(*fault) > 0)
     }
 
+    /// Adds up the numbers of all kinds, to at most 255.
     pub fn total(self) -> u8 {
         self.0.iter().fold(0, |total, one| total.saturating_add(*one))
     }
@@ -80,7 +85,9 @@ pub enum Way {
 /// The limits of a search. Its result only holds within them.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Bounds {
+    /// The search's treatment of time: timed or asynchronous.
     pub way: Way,
+    /// The maximum number of faults of each kind in one run.
     pub faults: Faults,
     /// The nodes that may crash, pause or have a wrong clock, or `None` if all nodes may.
     pub victims: Option<Vec<NodeId>>,

@@ -81,14 +81,16 @@ use state::SearchState;
 /// The input of a search: which laws to check, under which faults.
 #[derive(Clone, Debug)]
 pub struct Question {
+    /// The faults and schedules to try.
     pub bounds: Bounds,
     /// The laws to check. An asynchronous search skips those that depend on clocks.
     pub laws: Vec<Law>,
     /// The resource limits at which the search gives up. A timed search counts from zero for each number of faults.
     pub limits: faultline_checker::Bounds,
+    /// The number of threads to search on. [`Question::new`] sets 1.
     pub threads: usize,
-    /// Whether an asynchronous search uses [`faultline_checker::Strategy::SleepSets`], which takes fewer steps but runs on one
-    /// thread.
+    /// Whether an asynchronous search uses [sleep sets](faultline_checker::Strategy::SleepSets), which take fewer steps
+    /// but run on one thread.
     pub sleep_sets: bool,
 }
 
@@ -124,9 +126,11 @@ pub struct Progress {
 /// The result of a search, with its statistics.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
+    /// The verdict, with the counterexample if a law broke.
     pub outcome: Outcome,
     /// The highest number of faults for which an unfinished search has checked every run and found no broken law.
     pub proved: Option<u8>,
+    /// The size of the search when it gave this answer.
     pub progress: Progress,
     /// The events counted in the last round, which allowed the most faults.
     pub happened: Happened,
@@ -148,6 +152,7 @@ pub enum Outcome {
 pub struct Found {
     /// The laws that break in the run's last step.
     pub laws: Vec<Law>,
+    /// The number of faults of each kind in the run.
     pub faults: Faults,
     /// The steps of the run, from the point where the search began.
     pub steps: Vec<Step>,
@@ -273,7 +278,7 @@ impl Exploration {
     }
 }
 
-/// Searches from the current step of a timeline that [`at_the_start`] or [`after_script`] made.
+/// Searches from the current step of a timeline, such as one that [`at_the_start`] made.
 pub fn explore(from: &Timeline, question: &Question) -> Exploration {
     explore_with(from, question, SearchOptions::default())
 }

@@ -7,17 +7,17 @@ use faultline_protocols::simulation::{Event, Simulation};
 
 use super::slow::Slow;
 
+/// An order to a run from outside, such as a fault or a customer's command.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Instruction {
+    /// Takes this action.
     Do(Action),
     /// Fires a timer, identified by its name in scripts.
-    Fire {
-        node: NodeId,
-        timer: String,
-    },
+    Fire { node: NodeId, timer: String },
 }
 
 impl Instruction {
+    /// Returns the action that the instruction means in `world`. Fails if a timer or its node does not exist.
     pub fn resolve(&self, world: &Simulation) -> Result<Action, Refusal> {
         match self {
             Instruction::Do(action) => Ok(*action),
@@ -96,6 +96,7 @@ impl Instruction {
         })
     }
 
+    /// Returns the message that the instruction acts on, if it acts on exactly one.
     pub fn message(&self) -> Option<InFlight> {
         match self {
             Instruction::Do(
@@ -143,8 +144,10 @@ pub struct Rule {
     pub line: u32,
 }
 
+/// The condition at which playing stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Until {
+    /// Plays this many steps.
     Steps(u32),
     /// Plays for this duration from the current time.
     For(Span),

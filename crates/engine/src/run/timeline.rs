@@ -22,6 +22,7 @@ pub(crate) const MOST_UNTIL_QUIET: u32 = 10_000;
 /// the network, which makes every step slower and every snapshot larger.
 pub(crate) const MOST_UNDER_WAY: usize = 4_096;
 
+/// A run that can be played forwards and backwards, and that branches where it is changed.
 #[derive(Clone)]
 pub struct Timeline {
     setup: Setup,
@@ -36,16 +37,21 @@ pub struct Timeline {
     pub(crate) awaits_second_click: bool,
 }
 
+/// The reason why a run stopped before it met its [`Until`](crate::Until).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PlayError {
     /// Nothing is left that would happen by itself.
     StandsStill,
+    /// The branch has reached its limit of steps, which is 200,000 by default.
     TooLong,
+    /// The run is not quiet after 10,000 steps, and counts as endless.
     NeverQuiet,
+    /// The network is full: 4,096 messages are in flight.
     TooManyMessages,
 }
 
 impl Timeline {
+    /// Starts a run at step 0. The `rules` give their instructions as it plays.
     pub fn new(setup: Setup, rules: Vec<Rule>) -> Timeline {
         let world = setup.open();
         let trunk = Branch::new(setup.seed, &world, Director::new(&rules));
@@ -107,14 +113,17 @@ impl Timeline {
         self.most_steps = steps.min(MOST_STEPS);
     }
 
+    /// Returns the protocol, settings and seed that all branches start from.
     pub fn setup(&self) -> &Setup {
         &self.setup
     }
 
+    /// Returns the rules that the run was started with.
     pub fn rules(&self) -> &[Rule] {
         &self.rules
     }
 
+    /// Returns the state at the current step.
     pub fn world(&self) -> &Simulation {
         &self.world
     }
@@ -125,14 +134,17 @@ impl Timeline {
         self.index().news().binary_search_by_key(&here, |(step, _)| *step).is_ok()
     }
 
+    /// Returns the current step: the number of steps taken, from 0 to [`Timeline::len`].
     pub fn position(&self) -> usize {
         self.position
     }
 
+    /// Counts the steps of the current branch, including those after the current step.
     pub fn len(&self) -> usize {
         self.branch().len()
     }
 
+    /// Tells whether the current branch has no steps.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -142,26 +154,32 @@ impl Timeline {
         self.index().time(self.position)
     }
 
+    /// Returns the branch that the current step is on.
     pub fn branch(&self) -> &Branch {
         &self.branches[self.current.0]
     }
 
+    /// Returns the id of the current branch.
     pub fn current(&self) -> BranchId {
         self.current
     }
 
+    /// Lists all branches, beginning with the original run.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
+    /// Returns the index of the current branch's messages and events.
     pub fn index(&self) -> &Index {
         self.branch().index()
     }
 
+    /// Hashes the state at the current step.
     pub fn fingerprint(&self) -> Fingerprint {
         self.world.fingerprint()
     }
 
+    /// Tells whether the world is at rest, and no scheduled instruction or slow wire will change that.
     pub fn is_quiet(&self) -> bool {
         self.stays(|| self.world.world().is_quiet())
     }
@@ -172,6 +190,7 @@ impl Timeline {
         director.is_idle() && is_so() && director.leaves_alone(&self.world)
     }
 
+    /// Lists the links that are slowed down at the current step.
     pub fn slow_wires(&self) -> Vec<Slow> {
         self.branch().director(self.position).slow.wires.clone()
     }
@@ -186,6 +205,7 @@ impl Timeline {
         self.stays(|| self.world.world().is_over())
     }
 
+    /// Returns the time until the next message, timer or scheduled instruction, or `None` if there is none.
     pub fn next_in(&self) -> Option<Span> {
         let director = self.branch().director(self.position);
         if director.slow.next_delay(&self.world).is_some() {
@@ -230,6 +250,7 @@ impl Timeline {
             )
     }
 
+    /// Renames a branch. Does nothing if there is no such branch.
     pub fn name_branch(&mut self, id: BranchId, name: String) {
         if let Some(branch) = self.branches.get_mut(id.0) {
             branch.name = name;
@@ -266,7 +287,7 @@ impl Timeline {
         self.position = step;
     }
 
-    /// Returns the messages in flight after `step`, as indices into [`Index::messages`].
+    /// Returns the messages in flight after `step`, as indices into the messages of [`Timeline::index`].
     pub fn under_way(&self, step: usize) -> UnderWay {
         self.branch().under_way(step)
     }
@@ -429,6 +450,7 @@ impl Timeline {
         }
     }
 
+    /// Makes one move of a script from the current step.
     pub fn make(&mut self, one: &Move) -> Result<(), MoveError> {
         match one {
             Move::Play(until) => self.play(*until).map_err(MoveError::Play),
@@ -455,8 +477,11 @@ impl Timeline {
     }
 }
 
+/// The reason why a move of a script failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MoveError {
+    /// The run could not be played as far as the move asks.
     Play(PlayError),
+    /// The move's instruction is impossible at that moment, such as the restart of a running node.
     Refused(Refusal),
 }

@@ -100,10 +100,15 @@ pub enum Expectation {
 pub struct Script {
     /// The title, as a single line; may be empty.
     pub title: Said,
+    /// The texts and the challenge that make the script a lesson. They are empty in a plain script.
     pub task: Task,
+    /// The protocol, its settings and the seed.
     pub setup: Setup,
+    /// The instructions that wait for a time or an event, such as `when worker-a acquires pause worker-a 40s`.
     pub rules: Vec<Rule>,
+    /// The lines that drive the run, in order, such as `play until quiet`.
     pub moves: Vec<Lined<Move>>,
+    /// The `expect` lines, which are checked after the last move.
     pub expectations: Vec<Lined<Expectation>>,
 }
 

@@ -18,6 +18,7 @@ const MOST_OFFERS: usize = 8;
 
 /// The result of [`Script::play`].
 pub struct Performance {
+    /// The run as far as it was played, even after an error.
     pub timeline: Timeline,
     /// The run's position at the start, which is 0, and after each move.
     pub stops: Vec<usize>,
@@ -36,6 +37,7 @@ pub struct Halt {
     pub line: u32,
     /// The move in script syntax.
     pub text: String,
+    /// The reason why the move failed.
     pub why: MoveError,
     /// Suggested lines to write instead.
     pub instead: Vec<String>,
@@ -48,24 +50,31 @@ pub struct Unmet {
     pub line: u32,
     /// The expectation in script syntax.
     pub text: String,
+    /// The value that the run had instead.
     pub found: Found,
 }
 
+/// The value that a run has for an expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Found {
+    /// The verdict on the law that the expectation names.
     Law(LawReport),
     /// The number of times that the event happened, or that the order was charged.
     Times(u32),
+    /// The balance of the account that the expectation names.
     Balance(Cents),
     /// There is no such law, order or account.
     Nothing,
+    /// The hash of the run's state.
     Fingerprint(Fingerprint),
 }
 
 /// A law's verdict on a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LawReport {
+    /// The law that was checked.
     pub law: Law,
+    /// The verdict on the run.
     pub verdict: Verdict,
     /// The step since which the law has been broken.
     pub broken_at: Option<u32>,

@@ -127,8 +127,11 @@ pub trait Actor: Send + Sync + Sized + 'static {
 
 /// A read-only view of a node at one moment.
 pub struct Seen<'a, A: Actor> {
+    /// The id of the node that is seen.
     pub id: NodeId,
+    /// The node's memory, or `None` while the node is down.
     pub memory: Option<&'a A::Memory>,
+    /// The node's disk, which is there even while the node is down.
     pub disk: &'a A::Disk,
     remaining: &'a dyn Fn(&A::Timer) -> Option<Span>,
     has_read_time: Cell<bool>,

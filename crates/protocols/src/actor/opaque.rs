@@ -18,7 +18,10 @@ pub struct Opaque<T: ?Sized>(Arc<T>);
 pub(super) type Memory = Opaque<dyn Value>;
 /// The type-erased content of a node's disk.
 pub(super) type Stored = Opaque<dyn Lasting>;
-/// A type-erased message between nodes.
+/// A message between nodes, of any type.
+///
+/// `message.get::<U>()` returns `Some(&U)` if the message is a `U`, and `None` otherwise. `Message::new(value)` wraps
+/// a value.
 pub type Message = Opaque<dyn Saying>;
 /// A type-erased timer.
 pub(super) type Timer = Opaque<dyn Waiting>;

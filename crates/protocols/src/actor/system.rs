@@ -21,7 +21,9 @@ use crate::{Glance, Role};
 pub struct Member {
     /// The node's name, which is unique and in lower case.
     pub name: String,
+    /// The node's part in its arena, such as server or bank.
     pub role: Role,
+    /// The node's program. [`Member::new`] wraps any [`Actor`] for this field.
     pub actor: Arc<dyn AnyActor>,
 }
 

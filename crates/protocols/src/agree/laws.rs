@@ -6,6 +6,7 @@ use litemap::LiteMap;
 
 use crate::ledger::{Claim, Claimed, Fact, Law, Payment, Score, Settlement, settled};
 
+/// The laws of a replicated ledger, the most serious first.
 pub const LAWS: [Law; 6] = [
     Law::REPLICAS_NEVER_DISAGREE,
     Law::AN_ACKNOWLEDGED_DEPOSIT_SURVIVES,
@@ -16,6 +17,7 @@ pub const LAWS: [Law; 6] = [
 ];
 
 impl Law {
+    /// No two replicas decide different entries for the same position in the ledger.
     pub const REPLICAS_NEVER_DISAGREE: Law = Law {
         name: "replicas_never_disagree",
         title: Text::new("Replicas never disagree", "副本之间从不矛盾"),
@@ -33,6 +35,7 @@ impl Law {
         },
     };
 
+    /// All replicas that know a term's leader know the same one. Views, ballots and epochs count as terms.
     pub const ONE_LEADER_A_TERM: Law = Law {
         name: "one_leader_a_term",
         title: Text::new("One leader a term", "每个任期只有一位领导者"),
@@ -46,6 +49,7 @@ impl Law {
         facts: |score, _| by_subject(terms(score).map(|(term, it)| (term, it.whose.0.into()))),
     };
 
+    /// A deposit that the customer was told is done is on the disks of the replicas that continue the ledger.
     pub const AN_ACKNOWLEDGED_DEPOSIT_SURVIVES: Law = Law {
         name: "an_acknowledged_deposit_survives",
         title: Text::new("An acknowledged deposit survives", "已确认的存款不会丢失"),
@@ -72,6 +76,7 @@ impl Law {
         },
     };
 
+    /// No replica credits a deposit twice, however often the customer asks.
     pub const A_DEPOSIT_IS_CREDITED_ONCE: Law = Law {
         name: "a_deposit_is_credited_once",
         title: Text::new("A deposit is credited once", "一笔存款只入账一次"),
@@ -88,6 +93,7 @@ impl Law {
         },
     };
 
+    /// A read never shows less than a balance that anybody was shown before the read began.
     pub const A_BALANCE_READ_IS_CURRENT: Law = Law {
         name: "a_balance_read_is_current",
         title: Text::new("A balance read is current", "读到的余额是最新的"),
@@ -104,6 +110,7 @@ impl Law {
         },
     };
 
+    /// In the end, the customer has an answer to every deposit.
     pub const EVERY_DEPOSIT_IS_SETTLED: Law = Law {
         name: "every_deposit_is_settled",
         title: Text::new("Every deposit is settled", "每笔存款都有结果"),

@@ -60,6 +60,7 @@ protocols! {
     wal = ("write-ahead-log", "Checkpoint and write-ahead log", "检查点与预写日志");
 }
 
+/// The arena `agree`, for the [`Entry`](crate::Entry) of a replication protocol.
 pub static ARENA: Arena = Arena {
     id: "agree",
     title: Text::new("Agree: one ledger, several replicas", "共识：一个账本，多个副本"),

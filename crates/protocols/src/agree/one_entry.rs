@@ -17,6 +17,7 @@ pub struct Ledger(pub Option<PaymentId>);
 impl Dated for Ledger {}
 
 impl Ledger {
+    /// Describes the ledger as one line of the replica's state.
     pub fn row(self) -> Row {
         let entry = match self.0 {
             Some(deposit) => DEPOSIT.with([deposit.into()]),
@@ -41,10 +42,12 @@ impl Ledger {
         );
     }
 
+    /// Sends `client` the balance, as the answer to its read with the number `read`.
     pub fn read<A: Actor>(self, client: NodeId, read: u8, cx: &mut Cx<A>) {
         cx.send(client, Answer::Balance { read, balance: self.balance() });
     }
 
+    /// Adds the decision and the booking of replica `at` to `score`. Call it from [`Actor::report`].
     pub fn report(self, at: NodeId, score: &mut Score) {
         score.decided.push((at, self.0.map(|deposit| deposit.0).into_iter().collect()));
         if let Some(deposit) = self.0 {

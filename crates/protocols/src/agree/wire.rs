@@ -26,27 +26,24 @@ pub(super) static ERRAND: Errand = Errand {
     gives_up: &event::GIVES_UP,
 };
 
+/// A customer's request to a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Request {
+    /// A deposit to credit. A retry has the same id.
     Deposit(PaymentId),
     /// A read of the balance, with a number by which the phone matches the answer.
     Balance(u8),
 }
 
+/// A replica's answer to a [`Request`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    Credited {
-        deposit: PaymentId,
-        balance: Cents,
-    },
+    /// A confirmation: the deposit is in the ledger.
+    Credited { deposit: PaymentId, balance: Cents },
     /// A refusal: the ledger holds only one entry, and another deposit has taken it.
-    Declined {
-        deposit: PaymentId,
-    },
-    Balance {
-        read: u8,
-        balance: Cents,
-    },
+    Declined { deposit: PaymentId },
+    /// The result of a read. `read` repeats the number in the request.
+    Balance { read: u8, balance: Cents },
 }
 
 impl Dated for Request {}

@@ -7,6 +7,7 @@ use crate::entry::notes;
 use crate::settings::{Quantity, Range};
 use crate::wording::{MessageWords, TimerWords, Worded, says};
 
+/// The arena's quantities: the numbers of replicas and deposits, and the time until a customer asks again.
 pub const WORKLOAD: [Quantity; 3] = [REPLICAS, DEPOSITS, ASK_AGAIN];
 /// The workload of the built-in protocols.
 pub(super) const QUANTITIES: [Quantity; 4] = [REPLICAS, DEPOSITS, DEPOSIT_AT, ASK_AGAIN];

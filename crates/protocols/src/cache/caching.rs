@@ -53,6 +53,7 @@ pub trait Caching: fmt::Debug + Send + Sync {
 /// The result of a lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Found {
+    /// A hit. The balance may be stale.
     Balance(Cents),
     /// A miss, or a turn to refresh early: the caller reads the database. The lease, if any, lets it store the result.
     Nothing(Option<u64>),

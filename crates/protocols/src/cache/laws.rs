@@ -4,6 +4,7 @@ use faultline_kernel::text::Text;
 
 use crate::ledger::{Booked, Claim, Claimed, Fact, Law, Payment, Settlement, settled};
 
+/// The laws of a cached balance, the most serious first.
 pub const LAWS: [Law; 5] = [
     Law::NO_ACCOUNT_IS_OVERDRAWN,
     Law::AN_ACKNOWLEDGED_WRITE_SURVIVES,
@@ -13,6 +14,7 @@ pub const LAWS: [Law; 5] = [
 ];
 
 impl Law {
+    /// The database has, or will have, every payment that the customer was told is done.
     pub const AN_ACKNOWLEDGED_WRITE_SURVIVES: Law = Law {
         name: "an_acknowledged_write_survives",
         title: Text::new("An acknowledged write survives", "已确认的写入不会丢失"),
@@ -33,6 +35,7 @@ impl Law {
         },
     };
 
+    /// No money is taken for a payment that the customer was told is declined.
     pub const A_DECLINED_PAYMENT_IS_NOT_CHARGED: Law = Law {
         name: "a_declined_payment_is_not_charged",
         title: Text::new("A declined payment is not charged", "被拒绝的付款不会扣款"),
@@ -54,6 +57,7 @@ impl Law {
         },
     };
 
+    /// Once all payments are settled and nothing more happens, nobody finds a stale balance in the cache.
     pub const THE_CACHE_CATCHES_UP: Law = Law {
         name: "the_cache_catches_up",
         title: Text::new("The cache catches up", "缓存最终与数据库一致"),

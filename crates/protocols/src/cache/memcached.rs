@@ -29,6 +29,7 @@ pub fn cached(balance: Cents) -> Bytes {
     balance.to_string().into()
 }
 
+/// Decodes a value that [`cached`] made. Returns `None` if it is not a number.
 pub fn balance(value: &[u8]) -> Option<Cents> {
     let digits = std::str::from_utf8(value).ok()?.replace('.', "");
     digits.parse().ok().map(Cents)

@@ -68,6 +68,7 @@ const PAYMENT_IS_RETRIED: Assumption = Assumption {
     ),
 };
 
+/// The arena `cache`, for the [`Entry`](crate::Entry) of a caching strategy.
 pub static ARENA: Arena = Arena {
     id: "cache",
     title: Text::new(

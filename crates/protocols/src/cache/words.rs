@@ -5,6 +5,8 @@ use crate::Notes;
 use crate::entry::notes;
 use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
+/// The arena's quantities: the cache's expiry time, the opening balance, the numbers of payments and readers, and the
+/// time until a customer asks again.
 pub const WORKLOAD: [Quantity; 5] = [EXPTIME, BALANCE, PAYMENTS, READERS, ASK_AGAIN];
 
 pub const EXPTIME: Quantity = Quantity {

@@ -23,6 +23,7 @@ impl Law {
         self.is_of_the_end && self != Law::A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED
     }
 
+    /// No order gets a second parcel.
     pub const AN_ORDER_IS_SHIPPED_ONCE: Law = Law {
         name: "an_order_is_shipped_once",
         title: Text::new("An order is shipped once", "一个订单只发一次货"),
@@ -46,6 +47,7 @@ impl Law {
         facts: |score, _| each(score, |it| order_fact(it, parcels(it) > 0 && !is_paid(it))),
     };
 
+    /// In the end, a customer who has paid has a parcel or the money back.
     pub const A_PAID_ORDER_IS_SHIPPED_OR_REFUNDED: Law = Law {
         name: "a_paid_order_is_shipped_or_refunded",
         title: Text::new("A paid order is shipped or refunded", "已支付的订单最终发货或退款"),
@@ -84,6 +86,7 @@ impl Law {
         },
     };
 
+    /// An order goes from open, through processing, to paid or cancelled. Only a refund comes after that.
     pub const A_STATUS_NEVER_GOES_BACK: Law = Law {
         name: "a_status_never_goes_back",
         title: Text::new("An order’s status never goes back", "订单状态不会倒退"),

@@ -15,6 +15,7 @@ pub(super) const DECLINED_MOVES_NOTHING: Law = Law {
     ..Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED
 };
 
+/// The laws that every commit protocol should keep, for [`Nodes::open`].
 pub const LAWS: [Law; 7] = [
     Law::A_TRANSFER_IS_ATOMIC,
     Law::A_TRANSFER_HAPPENS_ONCE,
@@ -51,6 +52,7 @@ pub const ALL_LAWS: [Law; 9] = [
 ];
 
 impl Law {
+    /// The sum of the balances that share a limit never falls below zero.
     pub const A_SHARED_LIMIT_HOLDS: Law = Law {
         name: "a_shared_limit_holds",
         title: Text::new("A shared limit holds", "共用额度不会透支"),
@@ -68,6 +70,7 @@ impl Law {
         },
     };
 
+    /// Either every bank books a transfer, or none does. A pending booking counts as late, not as lost.
     pub const A_TRANSFER_IS_ATOMIC: Law = Law {
         name: "a_transfer_is_atomic",
         title: Text::new("A transfer is atomic", "转账要么全做，要么全不做"),
@@ -92,6 +95,7 @@ impl Law {
         },
     };
 
+    /// No bank books a transfer twice, however often the customer asks.
     pub const A_TRANSFER_HAPPENS_ONCE: Law = Law {
         name: "a_transfer_happens_once",
         title: Text::new("A transfer happens once", "一笔转账只执行一次"),
@@ -128,6 +132,7 @@ impl Law {
         },
     };
 
+    /// The balances that an audit reads add up to the opening total.
     pub const AN_AUDITOR_NEVER_SEES_HALF: Law = Law {
         name: "an_auditor_never_sees_half",
         title: Text::new("An auditor never sees half", "审计员不会看到一半的转账"),
@@ -145,6 +150,7 @@ impl Law {
         },
     };
 
+    /// In the end, the customer has an answer, and no bank waits for a decision.
     pub const EVERY_TRANSFER_IS_SETTLED: Law = Law {
         name: "every_transfer_is_settled",
         title: Text::new("Every transfer is settled", "每笔转账都有结果"),

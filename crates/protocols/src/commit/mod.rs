@@ -75,6 +75,7 @@ protocols! {
     python = ("python", "Your own transfer", "你自己的转账");
 }
 
+/// The arena `commit`, for the [`Entry`](crate::Entry) of a commit protocol.
 pub static ARENA: Arena = Arena {
     id: "commit",
     title: Text::new("Commit: one transfer, several banks", "提交：一笔转账，多家银行"),
@@ -126,6 +127,7 @@ fn outcome(transfer: &Payment) -> Outcome {
     Outcome { text, is_bad }
 }
 
+/// The first transfer, which scripts call transfer 7.
 pub const TRANSFER: PaymentId = PaymentId(7);
 /// The id of the second transfer.
 pub const SECOND: PaymentId = PaymentId(8);
@@ -136,6 +138,7 @@ const CUSTOMERS: [&str; 7] = ["alice", "bob", "carol", "dave", "erin", "frank", 
 const BANKS: [&str; 7] = ["north", "south", "east", "west", "centre", "coast", "hills"];
 
 const GATEWAY: NodeId = NodeId(0);
+/// The node of the service that handles the first transfer.
 pub const SERVICE: NodeId = NodeId(1);
 const FIRST_BANK: u8 = 2;
 
@@ -170,6 +173,7 @@ pub enum Payers {
 /// The workload's settings.
 #[derive(Clone, Copy, Debug)]
 pub struct Workload {
+    /// The number of banks, each with one account.
     pub banks: u8,
     transfers: u8,
     /// The number of transfer services.
@@ -177,10 +181,12 @@ pub struct Workload {
     patience: Span,
     /// The opening balance of alice, and also of bob if they pay each other.
     funds: Cents,
+    /// The payers and payees of the transfers.
     pub payers: Payers,
 }
 
 impl Workload {
+    /// Reads the workload from settings that include [`WORKLOAD`].
     pub fn of(settings: &Settings) -> Workload {
         let payers = match settings.choice_of(&words::PAYERS) {
             "each-other" => Payers::EachOther,
@@ -198,10 +204,12 @@ impl Workload {
         }
     }
 
+    /// Lists the banks' nodes, beginning with alice's.
     pub fn banks(self) -> impl Iterator<Item = NodeId> + Clone {
         (FIRST_BANK..FIRST_BANK + self.banks).map(NodeId)
     }
 
+    /// Lists the one or two transfers, beginning with [`TRANSFER`].
     pub fn transfers(self) -> impl Iterator<Item = PaymentId> {
         [TRANSFER, SECOND].into_iter().take(self.transfers.into())
     }
@@ -266,11 +274,15 @@ impl Workload {
 
 /// The nodes of a run, except the gateways. A protocol can override the defaults that [`Nodes::new`] sets.
 pub struct Nodes {
+    /// The settings that the nodes were made for.
     pub workload: Workload,
     /// The transfer services: one for each transfer, or one for all.
     pub services: Vec<Member>,
+    /// One bank for each account, in the order of [`Workload::banks()`].
     pub banks: Vec<Member>,
+    /// Further nodes of the protocol, such as acceptors. There are none by default.
     pub others: Vec<Member>,
+    /// The node that reads all balances when a script asks for an audit.
     pub auditor: Member,
     /// The nodes that each transfer's gateway sends its request to. The gateway tries the next one after each time-out.
     pub asks: Vec<Vec<NodeId>>,

@@ -29,8 +29,11 @@ pub(super) static ERRAND: Errand = Errand {
 /// A message between the gateway and the transfer service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
+    /// The gateway's request to make the transfer. A retry has the same id.
     Transfer(PaymentId),
+    /// The service's answer that the transfer succeeded.
     Done(PaymentId),
+    /// The service's answer that the transfer failed, and will not be made.
     Declined(PaymentId),
 }
 

@@ -7,6 +7,8 @@ use crate::ledger::PaymentId;
 use crate::settings::{Choice, Quantity, Range, Switch, choice, mistake};
 use crate::wording::TimerWords;
 
+/// The arena's quantities: the numbers of banks and transfers, the payer's funds, and the time until the gateway asks
+/// again.
 pub const WORKLOAD: [Quantity; 4] = [BANKS, TRANSFERS, FUNDS, ASK_AGAIN];
 
 pub(super) const BANKS: Quantity = Quantity {

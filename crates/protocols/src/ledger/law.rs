@@ -14,7 +14,9 @@ use super::{Account, Cents, Score, Settlement};
 pub struct Law {
     /// The law's name in scripts.
     pub name: &'static str,
+    /// The law's heading, in a few words.
     pub title: Text,
+    /// The law in full, for a reader.
     pub sentence: Text,
     /// A short label for a violation, such as `account overdrawn`.
     pub breach: Text,
@@ -29,24 +31,33 @@ pub struct Law {
 /// One thing that a law checks, such as how often an order was charged, with its verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fact {
+    /// A number that identifies the thing among the law's facts, such as a payment's id.
     pub about: u64,
+    /// The thing's state as a number, such as how often the order was charged.
     pub value: i64,
+    /// The law's judgement of this thing alone.
     pub verdict: Verdict,
 }
 
+/// A law's judgement of one moment of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Verdict {
+    /// Nothing violates the law at this moment.
     Holds,
+    /// The law waits for something that may still happen, such as an answer to the customer.
     Undecided,
+    /// The law is violated.
     Broken,
 }
 
 impl Fact {
+    /// Makes a fact that holds or is broken, but is never undecided.
     pub fn new(about: impl Into<u64>, value: impl Into<i64>, broken: bool) -> Fact {
         let verdict = if broken { Verdict::Broken } else { Verdict::Holds };
         Fact { about: about.into(), value: value.into(), verdict }
     }
 
+    /// Tells whether the fact breaks its law.
     pub fn is_guilty(&self) -> bool {
         self.verdict == Verdict::Broken
     }
@@ -66,6 +77,7 @@ impl Law {
         breaks(true) && (breaks(false) || is_over())
     }
 
+    /// What leaves one account arrives in another, so the total never changes.
     pub const MONEY_IS_CONSERVED: Law = Law {
         name: "money_is_conserved",
         title: Text::new("Money is conserved", "钱不会多也不会少"),
@@ -82,6 +94,7 @@ impl Law {
         },
     };
 
+    /// No balance falls below zero. Accounts that share a limit are exempt.
     pub const NO_ACCOUNT_IS_OVERDRAWN: Law = Law {
         name: "no_account_is_overdrawn",
         title: Text::new("No account is overdrawn", "没有账户透支"),

@@ -10,10 +10,12 @@ use std::fmt;
 use faultline_kernel::NodeId;
 
 pub use law::{Fact, Law, Verdict, settled};
+/// An amount of money in hundredths of a unit. It may be negative.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Cents(pub i64);
 
 impl Cents {
+    /// Converts whole units: `Cents::whole(3)` is `Cents(300)`.
     pub const fn whole(units: i64) -> Cents {
         Cents(units * 100)
     }
@@ -27,9 +29,12 @@ impl fmt::Display for Cents {
     }
 }
 
+/// A balance and its owner.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Account {
+    /// The owner's name, such as `alice`, which identifies the account.
     pub owner: &'static str,
+    /// The money in the account. It is negative if the account is overdrawn.
     pub balance: Cents,
 }
 
@@ -51,6 +56,7 @@ impl fmt::Display for PaymentId {
 /// A payment's status, as the customer knows it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Settlement {
+    /// The customer has not asked for the payment yet.
     #[default]
     NotSubmitted,
     /// No answer yet.
@@ -66,7 +72,9 @@ pub enum Settlement {
 /// The state that the laws check, at one moment. Every node reports its part.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Score {
+    /// The accounts and payments.
     pub books: Books,
+    /// The nodes' statements and beliefs, such as who holds a lock.
     pub claims: Vec<Claim>,
     /// The sum of all balances, as read by each node that has finished an audit.
     pub totals: Vec<(NodeId, Cents)>,
@@ -78,6 +86,7 @@ pub struct Score {
     pub removed: Vec<(NodeId, NodeId)>,
     /// The cache nodes on which application servers look for the balance.
     pub looked_at: Vec<NodeId>,
+    /// The balances that customers were shown.
     pub reads: Vec<Read>,
     /// The calls of SQL that the database has aborted after an earlier commit, each with the first step that is undone.
     pub aborted: Vec<(usize, usize)>,
@@ -96,7 +105,9 @@ impl Score {
 /// A balance that a customer was shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Read {
+    /// The node that asked for the balance.
     pub by: NodeId,
+    /// The balance in the answer.
     pub shown: Cents,
     /// The largest balance that anybody had been shown before this read began.
     pub known: Cents,
@@ -107,31 +118,42 @@ pub struct Read {
 pub struct Books {
     /// The expected sum of all balances.
     pub opening: Cents,
+    /// The accounts that the nodes have reported, with their current balances.
     pub accounts: Vec<Account>,
     /// The owners of accounts with a shared limit: one account may be overdrawn if the others cover it.
     pub share_a_limit: Vec<&'static str>,
+    /// The payments that the nodes have reported, each with its bookings at all nodes.
     pub payments: Vec<Payment>,
 }
 
+/// An order, transfer, deposit or top-up: what the customer knows of it, and what the nodes have booked.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Payment {
+    /// The payment's number, which stays the same across retries.
     pub id: PaymentId,
+    /// The amount that the customer asked for.
     pub amount: Cents,
+    /// The status, as the customer knows it.
     pub settlement: Settlement,
+    /// The changes at all nodes. A payment that was made twice has two bookings at the same node.
     pub bookings: Vec<Booking>,
 }
 
 /// The change that a payment makes at one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Booking {
+    /// The node that keeps the booking.
     pub at: NodeId,
     /// The amount added to an account at that node. It is negative for a debit.
     pub amount: Cents,
+    /// Whether the change is made, promised or refused.
     pub state: Booked,
 }
 
+/// The state of a [`Booking`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Booked {
+    /// The booking has been made.
     Done,
     /// Promised, but not done yet.
     Pending,
@@ -142,12 +164,15 @@ pub enum Booked {
 /// A node's statement or belief about the current state. It is shown as a bar on the node's lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Claim {
+    /// The node that makes the claim.
     pub lane: NodeId,
+    /// The statement or belief.
     pub kind: Claimed,
     /// The node that the claim is about.
     pub whose: NodeId,
 }
 
+/// The content of a [`Claim`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Claimed {
     /// A lock's server has this worker on record as the holder.
@@ -174,6 +199,7 @@ pub enum Claimed {
 }
 
 impl Books {
+    /// Tells whether the account's owner is in [`Books::share_a_limit`].
     pub fn shares_limit(&self, account: &Account) -> bool {
         self.share_a_limit.contains(&account.owner)
     }
@@ -216,6 +242,7 @@ impl Claimed {
 }
 
 impl Payment {
+    /// Lists the bookings that are in `state`.
     pub fn booked(&self, state: Booked) -> impl Iterator<Item = &Booking> {
         self.bookings.iter().filter(move |booking| booking.state == state)
     }

@@ -177,13 +177,16 @@ pub fn released(job: u32, had_it: bool, cx: &mut Cx<impl Lock>) -> (Rule, Progre
 /// A worker's attempt to pay an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Job {
+    /// The attempt's identifier, which can serve as the lock's owner value.
     pub id: JobId,
+    /// The order to pay. Several jobs may have the same one.
     pub order: PaymentId,
 }
 
 /// The unique identifier of a worker's attempt to pay an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct JobId {
+    /// The worker that makes the attempt.
     pub worker: NodeId,
     /// The attempt's number on this worker, from 1.
     pub number: u32,

@@ -18,6 +18,7 @@ pub const LAWS: [Law; 6] = [
 ];
 
 impl Law {
+    /// The bank charges an order at most once, however often it is asked.
     pub const AN_ORDER_IS_CHARGED_ONCE: Law = Law {
         name: "an_order_is_charged_once",
         title: Text::new("An order is charged once", "一个订单只扣一次款"),
@@ -36,6 +37,7 @@ impl Law {
         },
     };
 
+    /// Two workers never have a valid lease at once. What a worker believes does not count.
     pub const AT_MOST_ONE_HOLDER: Law = Law {
         name: "at_most_one_holder",
         title: Text::new("At most one valid lease", "最多只有一份有效租约"),
@@ -54,6 +56,7 @@ impl Law {
         },
     };
 
+    /// The bank has a charge for every order that the customer was told is paid.
     pub const AN_ACKNOWLEDGED_PAYMENT_SURVIVES: Law = Law {
         name: "an_acknowledged_payment_survives",
         title: Text::new("An acknowledged payment survives", "确认过的付款不会丢失"),
@@ -74,6 +77,7 @@ impl Law {
         },
     };
 
+    /// In the end, every submitted order is paid, and its customer knows it.
     pub const EVERY_ORDER_IS_SETTLED: Law = Law {
         name: "every_order_is_settled",
         title: Text::new("Every order is settled", "每个订单都有结果"),

@@ -65,6 +65,8 @@ pub const fn third_of(lease: Span) -> Span {
 /// How long a client waits for a server's reply.
 pub const REPLY_TIMEOUT: Span = Span::s(2);
 
+/// The arena's quantities: the number of workers, their time to work, and the times to retry, to ask again and to wait
+/// for the bank. [`with_workload`](crate::lock::with_workload) adds a lock's own.
 pub const WORKLOAD: [Quantity; 5] = [WORKERS, WORK, RETRY, ASK_AGAIN, BANK_TIMEOUT];
 
 pub(super) const WORKERS: Quantity = Quantity {
@@ -119,6 +121,7 @@ pub(super) const BANK_TIMEOUT: Quantity = Quantity {
     range: Range::Time { default: Span::s(10), least: Span::ms(100), most: Span::s(600) },
 };
 
+/// The switch `fencing`: whether grants carry a growing token that the bank checks. It is `on` by default.
 pub const FENCING: Switch = Switch {
     name: "fencing",
     title: Text::new("Fencing tokens", "栅栏令牌"),
@@ -203,6 +206,7 @@ pub const WATCHDOG: Switch = Switch {
     ],
 };
 
+/// The quantity `lease`: how long a grant lasts, from 1 s to 600 s. It is 30 s by default.
 pub const LEASE: Quantity = Quantity {
     name: "lease",
     title: Text::new("Lease", "租约时长"),

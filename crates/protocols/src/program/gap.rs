@@ -10,6 +10,7 @@ use crate::ledger::{Claim, Claimed, Fact, Law};
 const GAP: Claimed = Claimed::Breaks(0);
 
 impl Law {
+    /// A user's program reaches no line that cannot be simulated. After such a line, the run proves nothing.
     pub const EVERY_LINE_IS_SIMULATED: Law = Law {
         name: "every_line_is_simulated",
         title: Text::new("Every line is simulated", "每一行都能模拟"),

@@ -24,6 +24,7 @@ pub(super) struct Batch {
 /// The messages with which the gateway puts the batch into a queue.
 #[derive(Clone, Copy, Debug)]
 pub struct Errand {
+    /// A function that makes one request for the whole batch.
     pub enqueue: fn(&[PaymentId]) -> Message,
     /// A test for the queue's confirmation.
     pub is_queued: fn(&Message) -> bool,

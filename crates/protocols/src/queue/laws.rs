@@ -4,10 +4,12 @@ use faultline_kernel::text::Text;
 
 use crate::ledger::{Booked, Fact, Law, Payment, Settlement, settled};
 
+/// The laws of a queue of top-ups, the most serious first.
 pub const LAWS: [Law; 3] =
     [Law::A_TOP_UP_IS_CREDITED_ONCE, Law::NO_TOP_UP_IS_LOST, Law::EVERY_TOP_UP_IS_SETTLED];
 
 impl Law {
+    /// No top-up is credited twice, however many workers handle it.
     pub const A_TOP_UP_IS_CREDITED_ONCE: Law = Law {
         name: "a_top_up_is_credited_once",
         title: Text::new("A top-up is credited once", "一笔充值只入账一次"),
@@ -24,6 +26,7 @@ impl Law {
         },
     };
 
+    /// A top-up that is not credited yet is in the queue, with a worker, or in a message.
     pub const NO_TOP_UP_IS_LOST: Law = Law {
         name: "no_top_up_is_lost",
         title: Text::new("No top-up is lost", "充值不会丢失"),
@@ -47,6 +50,7 @@ impl Law {
         },
     };
 
+    /// In the end, every top-up that was paid for is credited.
     pub const EVERY_TOP_UP_IS_SETTLED: Law = Law {
         name: "every_top_up_is_settled",
         title: Text::new("Every top-up is settled", "每笔充值都有结果"),

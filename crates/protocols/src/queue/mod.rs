@@ -56,6 +56,7 @@ protocols! {
     kafka = ("kafka", "Kafka consumer group", "Kafka 消费组");
 }
 
+/// The arena `queue`, for the [`Entry`](crate::Entry) of a queue protocol.
 pub static ARENA: Arena = Arena {
     id: "queue",
     title: Text::new("Queue: a batch of top-ups, a pool of workers", "队列：一批充值，一组 worker"),
@@ -92,6 +93,7 @@ fn outcome(top_up: &Payment) -> Outcome {
 pub const AMOUNT: Cents = Cents::whole(100);
 
 const GATEWAY: NodeId = NodeId(0);
+/// The node on which [`Nodes::queue`] runs.
 pub const QUEUE: NodeId = NodeId(1);
 const FIRST_WORKER: u8 = 2;
 
@@ -106,6 +108,7 @@ pub struct Workload {
 }
 
 impl Workload {
+    /// Reads the workload from settings that include [`WORKLOAD`].
     pub fn of(settings: &Settings) -> Workload {
         Workload {
             top_ups: settings.count_of(&words::TOP_UPS) as u32,
@@ -119,6 +122,7 @@ impl Workload {
         (1..=self.top_ups).map(PaymentId)
     }
 
+    /// Lists the workers' nodes. The first is the one that may be slower.
     pub fn workers(self) -> impl Iterator<Item = NodeId> + Clone {
         (FIRST_WORKER..FIRST_WORKER + self.workers).map(NodeId)
     }
@@ -136,8 +140,11 @@ impl Workload {
 
 /// The parts of a queue protocol: its server, and the workers' feed from it.
 pub struct Nodes<F> {
+    /// The queue's server. Its id is [`QUEUE`].
     pub queue: Member,
+    /// The [`Feed`](worker::Feed) that every worker uses.
     pub feed: F,
+    /// The messages with which the gateway fills the queue.
     pub errand: Errand,
     /// Whether workers send the bank an idempotency key. `None` if there is no separate bank, because the accounts are
     /// in the queue's database.

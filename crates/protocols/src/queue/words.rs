@@ -5,6 +5,8 @@ use crate::Notes;
 use crate::entry::notes;
 use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
+/// The arena's quantities: the numbers of top-ups and workers, the time that a task takes, and how much slower the
+/// first worker is.
 pub const WORKLOAD: [Quantity; 4] = [TOP_UPS, WORKERS, WORK, SLOWER];
 
 pub(super) const TOP_UPS: Quantity = Quantity {

@@ -21,6 +21,7 @@ const BANK_TIMEOUT: Span = Span::s(10);
 pub trait Feed: Clone + Debug + Send + Sync + 'static {
     /// The queue client's state in a worker's memory.
     type Client: Data;
+    /// The feed's own timers, or [`Never`](crate::Never) if it has none.
     type Timer: Data + Ord + Timed;
     /// The feed's state that survives a crash: the wall clock's error if workers send the time to the queue, a counter,
     /// or `()`.
@@ -32,6 +33,7 @@ pub trait Feed: Clone + Debug + Send + Sync + 'static {
     /// Creates the client after a restart, and asks for a task.
     fn restart(&self, cx: &mut Context<Self>) -> Self::Client;
 
+    /// Handles a message for the feed. Returns the rule that ran, and what the worker learns.
     fn on_message(
         &self,
         client: &mut Self::Client,
@@ -53,6 +55,7 @@ pub trait Feed: Clone + Debug + Send + Sync + 'static {
         cx: &mut Context<Self>,
     ) -> Option<PaymentId>;
 
+    /// Handles one of the feed's timers. By default, it is ignored.
     fn on_timer(
         &self,
         _: &mut Self::Client,
@@ -91,6 +94,7 @@ pub trait Feed: Clone + Debug + Send + Sync + 'static {
 /// What a worker learns from its queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Heard {
+    /// Nothing has changed for the worker.
     Nothing,
     /// A task for the worker to start.
     Task(PaymentId),
@@ -106,6 +110,7 @@ impl From<()> for Heard {
     }
 }
 
+/// The result of a [`Feed`]'s handler that does nothing with a message or timer.
 pub const IGNORED: (Rule, Heard) = (Rule("ignore"), Heard::Nothing);
 
 #[derive(Clone, Copy, Debug)]
@@ -158,6 +163,7 @@ impl<T: Timed> Timed for Timer<T> {
     }
 }
 
+/// The means by which a [`Feed`] acts as its worker, for example to send a message.
 pub type Context<'a, 'w, F> = Cx<'a, 'w, Worker<F>>;
 
 /// The state of a worker that survives a crash.

@@ -16,6 +16,7 @@ use crate::program::{Language, Program, transfer};
 pub struct Switch {
     /// The switch's name in scripts.
     pub name: &'static str,
+    /// The switch's label on the page.
     pub title: Text,
     /// An explanation of the switch, in a sentence or two.
     pub gloss: Text,
@@ -28,6 +29,7 @@ pub struct Switch {
 pub struct Choice {
     /// The value's name in scripts.
     pub name: &'static str,
+    /// The value's label on the page.
     pub title: Text,
     /// The effect of this value, in a sentence or two.
     pub gloss: Text,
@@ -50,9 +52,11 @@ pub const fn mistake(name: &'static str, title: Text, gloss: Text) -> Choice {
 pub struct Quantity {
     /// The quantity's name in scripts.
     pub name: &'static str,
+    /// The quantity's label on the page.
     pub title: Text,
     /// An explanation of the quantity, in a sentence or two.
     pub gloss: Text,
+    /// The kind, default and bounds of its values.
     pub range: Range,
 }
 
@@ -67,6 +71,7 @@ pub enum Range {
         /// The maximum, inclusive.
         most: Span,
     },
+    /// A whole number.
     Count {
         default: u64,
         /// The minimum, inclusive.
@@ -79,6 +84,7 @@ pub enum Range {
 /// Everything that can be set in one protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Knobs {
+    /// The settings that choose between named values.
     pub switches: &'static [Switch],
     /// The numeric settings, including those of the workload.
     pub quantities: &'static [Quantity],
@@ -120,15 +126,22 @@ impl Knobs {
 /// A switch or a quantity with its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Setting {
+    /// The setting's name in scripts.
     pub name: &'static str,
+    /// The setting's label on the page.
     pub title: Text,
+    /// The value that it is set to.
     pub value: Value,
 }
 
+/// The value of a [`Setting`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Value {
+    /// One of a switch's values.
     Choice(&'static Choice),
+    /// The value of a quantity with a [`Range::Time`].
     Time(Span),
+    /// The value of a quantity with a [`Range::Count`].
     Count(u64),
 }
 
@@ -249,6 +262,7 @@ impl Settings {
         if self.knobs.language() == Some(language) { Some(program) } else { None }
     }
 
+    /// Attaches a user's program. A protocol that runs no programs ignores it.
     pub fn bring(&mut self, program: Arc<Program>) {
         self.program = self.knobs.run_programs().then_some(program);
     }
@@ -326,10 +340,12 @@ impl Value {
 }
 
 impl Switch {
+    /// Pairs the switch with `choice`, without a check that it is one of the switch's values.
     pub const fn at(&self, choice: &'static Choice) -> Setting {
         Setting { name: self.name, title: self.title, value: Value::Choice(choice) }
     }
 
+    /// Returns the first value that is a design mistake, if there is one.
     pub fn mistake(&self) -> Option<&'static Choice> {
         self.values.iter().find(|choice| choice.is_mistake)
     }

@@ -92,6 +92,7 @@ pub struct CommandView {
 pub struct Simulation(World);
 
 impl Simulation {
+    /// Starts the nodes of `system`. A protocol calls its arena's `open` instead.
     pub fn new(system: System) -> Simulation {
         Simulation(World::new(system))
     }
@@ -108,6 +109,7 @@ impl Simulation {
         self.laws().iter().copied().find(|law| law.name == name)
     }
 
+    /// Returns the words in which the protocol differs from its arena.
     pub fn dialect(&self) -> &'static Dialect {
         self.0.protocol().dialect
     }
@@ -122,21 +124,22 @@ impl Simulation {
         &self.0.protocol().calls
     }
 
+    /// Returns the raw state of the nodes and the network.
     pub fn world(&self) -> &World {
         &self.0
     }
 
-    /// See [`World::fingerprint`].
+    /// Hashes the state of the nodes and the network.
     pub fn fingerprint(&self) -> Fingerprint {
         self.0.fingerprint()
     }
 
-    /// See [`World::horizon`].
+    /// Returns the time until the next message arrives or timer fires, or `None` if neither will happen.
     pub fn horizon(&self) -> Option<Span> {
         self.0.horizon()
     }
 
-    /// See [`World::due_within`].
+    /// Lists the deliveries and timers that are due within `span`, deliveries first.
     pub fn due_within(&self, span: Span) -> Vec<Action> {
         self.0.due_within(span)
     }
@@ -147,11 +150,13 @@ impl Simulation {
         members.filter(|(_, member)| member.role == role).map(|(id, _)| id).collect()
     }
 
+    /// Takes a step, and returns a record of what happened. Fails if the step is impossible now.
     pub fn apply(&mut self, step: &Step, rng: &mut Rng) -> Result<StepRecord, Refusal> {
         let outcome = self.0.apply(step, rng)?;
         Ok(record(&self.0, step, outcome))
     }
 
+    /// Takes a step like [`Simulation::apply`], but is faster because it makes no record.
     pub fn advance(&mut self, step: &Step, rng: &mut Rng) -> Result<(), Refusal> {
         self.0.apply(step, rng).map(|_| ())
     }
@@ -161,14 +166,17 @@ impl Simulation {
         self.world().protocol().interleaves
     }
 
+    /// Lists the nodes' names in scripts, in the order of their ids.
     pub fn names(&self) -> Vec<String> {
         self.0.protocol().nodes()
     }
 
+    /// Returns a node's role, or `None` if there is no such node.
     pub fn role(&self, id: NodeId) -> Option<Role> {
         self.0.protocol().members.get(id.index()).map(|member| member.role)
     }
 
+    /// Describes the messages in flight.
     pub fn flights(&self) -> Vec<FlightView> {
         let view = |(at, flight): (InFlight, &faultline_kernel::Flight<Message>)| {
             let MessageWords { wire, gloss, .. } =
@@ -186,10 +194,12 @@ impl Simulation {
         self.0.network().flights().map(view).collect()
     }
 
+    /// Lists the cut links as sender and receiver. Each direction is listed separately.
     pub fn cuts(&self) -> Vec<(NodeId, NodeId)> {
         self.0.network().cuts().collect()
     }
 
+    /// Describes a node's health, state and timers, or returns `None` if there is no such node.
     pub fn node(&self, id: NodeId) -> Option<NodeView> {
         let node = self.0.node(id)?;
         let glance = self.0.protocol().glance(id, node);
@@ -225,6 +235,7 @@ impl Simulation {
             .collect()
     }
 
+    /// Returns a node's status in a word or two, if it has one.
     pub fn badge(&self, id: NodeId) -> Option<Phrase> {
         self.0.protocol().glance(id, self.0.node(id)?).badge
     }
@@ -235,6 +246,7 @@ impl Simulation {
         members.map(|it| it.actor.machine().unwrap_or(Machine::usual_for(it.role))).collect()
     }
 
+    /// Returns what the stage shows of a node, or `None` if there is no such node.
     pub fn card(&self, id: NodeId) -> Option<Card> {
         Some(self.0.protocol().members.get(id.index())?.actor.card(id, self.0.node(id)?))
     }
@@ -251,10 +263,12 @@ impl Simulation {
         Some(self.0.protocol().members[id.index()].actor.card(id, &durable))
     }
 
+    /// Tells whether a node runs, is paused or is down. Returns `None` if there is no such node.
     pub fn health(&self, id: NodeId) -> Option<Health> {
         self.0.node(id).map(|node| Health::of(&node.life))
     }
 
+    /// Lists the workload's commands, and whether each has been given.
     pub fn commands(&self) -> Vec<CommandView> {
         let commands = self.0.protocol().commands();
         (0..)
@@ -302,14 +316,17 @@ impl Simulation {
         self.0.nodes().map(report).collect()
     }
 
+    /// Collects the accounts and payments that the nodes report now.
     pub fn books(&self) -> Books {
         self.score().books
     }
 
+    /// Lists the laws that this run is checked against.
     pub fn laws(&self) -> &'static [Law] {
         self.0.protocol().laws
     }
 
+    /// Checks the current state against every law. `over` is true if nothing more will happen without outside input.
     pub fn verdicts(&self, over: bool) -> Vec<(Law, Verdict)> {
         let score = self.score();
         let laws = self.0.protocol().laws.iter();

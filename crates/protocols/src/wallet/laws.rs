@@ -23,6 +23,7 @@ const SIMULATED: u8 = 4;
 const SERIAL: u8 = 5;
 
 impl Law {
+    /// No SQL commit leaves a balance below zero.
     pub const NO_WALLET_IS_OVERDRAWN: Law = Law {
         name: "no_wallet_is_overdrawn",
         title: Text::new("No wallet is overdrawn", "没有钱包透支"),
@@ -36,6 +37,7 @@ impl Law {
         facts: |score, _| breaches(score, 0),
     };
 
+    /// After every SQL commit, the balances and the payouts add up to the opening total.
     pub const NO_UPDATE_IS_LOST: Law = Law {
         name: "no_update_is_lost",
         title: Text::new("No update is lost", "更新不会丢失"),
@@ -49,6 +51,7 @@ impl Law {
         facts: |score, _| breaches(score, 1),
     };
 
+    /// A repeated request is paid once, and refunds never exceed their payment.
     pub const NOTHING_IS_PAID_TWICE: Law = Law {
         name: "nothing_is_paid_twice",
         title: Text::new("Nothing is paid twice", "不会重复出款"),
@@ -62,6 +65,7 @@ impl Law {
         facts: |score, _| breaches(score, 2),
     };
 
+    /// After every SQL commit, each query under `-- never:` has an empty result.
     pub const NO_NEVER_QUERY_FINDS_A_ROW: Law = Law {
         name: "no_never_query_finds_a_row",
         title: Text::new("No “never” query finds a row", "never 查询查不到任何行"),
@@ -75,6 +79,7 @@ impl Law {
         facts: |score, _| breaches(score, ANY_QUERY),
     };
 
+    /// The SQL calls that wrote would also write, and leave the same rows, if run one by one in some order.
     pub const A_SERIAL_ORDER_GIVES_THE_RESULT: Law = Law {
         name: "a_serial_order_gives_the_result",
         title: Text::new("A serial order gives the result", "结果与某个串行顺序一致"),

@@ -2,11 +2,14 @@
 
 use crate::linearizability::Model;
 
+/// An operation on an [`Account`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AccountInput {
+    /// Adds this amount.
     Deposit(u64),
     /// A withdrawal. It can complete only if the balance covers it; otherwise the history must record a failure.
     Withdraw(u64),
+    /// Reads the balance.
     Balance,
 }
 

@@ -2,10 +2,12 @@
 
 use crate::linearizability::Model;
 
+/// An operation on [`Accounts`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum AccountsInput {
     /// Adds each amount to the account with the same index. Any further accounts stay unchanged.
     Add(Vec<i64>),
+    /// Reads all balances at once.
     Read,
 }
 

@@ -4,12 +4,17 @@ use std::sync::Arc;
 
 use crate::linearizability::Model;
 
+/// The string that a [`Kv`] stores. It is cheap to clone.
 pub type Text = Arc<str>;
 
+/// An operation on one key of a [`Kv`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum KvInput {
+    /// Reads the string.
     Get,
+    /// Replaces the string.
     Put(Text),
+    /// Adds text to the end of the string.
     Append(Text),
 }
 

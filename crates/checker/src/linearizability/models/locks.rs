@@ -5,7 +5,9 @@ use crate::linearizability::Model;
 /// An operation on a lock. `T` is the token passed to a release, if the lock has tokens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LockInput<T = ()> {
+    /// Takes the lock.
     Acquire,
+    /// Gives the lock up.
     Release(T),
 }
 

@@ -6,9 +6,12 @@ use std::marker::PhantomData;
 use super::distinct::order_distinct;
 use crate::linearizability::{Model, OperationId, Task};
 
+/// An operation on a [`FifoQueue`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum QueueInput<V> {
+    /// Adds a value at the back.
     Enqueue(V),
+    /// Removes the value at the front, if there is one.
     Dequeue,
 }
 

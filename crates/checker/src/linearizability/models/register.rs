@@ -5,9 +5,12 @@ use std::marker::PhantomData;
 
 use crate::linearizability::Model;
 
+/// An operation on a [`Register`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum RegisterInput<V> {
+    /// Reads the value.
     Read,
+    /// Replaces the value. `None` empties the register.
     Write(Option<V>),
     /// Replaces the first value with the second. It can complete only if the register holds the first value; otherwise
     /// the history must record a failure.

@@ -9,12 +9,14 @@ use faultline_kernel::text::Lang;
 use faultline_kernel::time::SpanError;
 use faultline_protocols::settings::SettingError;
 
+/// A mistake in a script's text, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
     /// The line number, counted from 1.
     pub line: u32,
     /// The columns of the mistake, in characters from 1. The end is exclusive.
     pub columns: Range<u32>,
+    /// The kind of mistake, with its details.
     pub kind: ErrorKind,
 }
 

@@ -5,18 +5,26 @@ use std::fmt;
 use super::lines::{Lines, line};
 use super::{Bytes, Key};
 
+/// The server's answer to a [`Request`](super::Request).
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Reply {
     /// The items that `get` or `gets` found. Missing keys are left out.
     Values(Vec<Value>),
+    /// `set`, `add` or `cas` stored the item.
     Stored,
+    /// `add` failed because the key exists.
     NotStored,
     /// `cas` failed because the item has changed.
     Exists,
+    /// A command that changes an item found no such key.
     NotFound,
+    /// `delete` removed the item.
     Deleted,
+    /// `touch` set the item's time to live.
     Touched,
+    /// The value after `incr` or `decr`.
     Number(u64),
+    /// `incr` or `decr` failed because the value is not an unsigned number.
     NonNumeric,
     /// A meta command succeeded and returns no value.
     Hd(Vec<Mark>),
@@ -33,16 +41,22 @@ pub enum Reply {
 /// An item as classic commands return it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Value {
+    /// The key that was asked for.
     pub key: Key,
+    /// The stored data.
     pub value: Bytes,
+    /// The number that the client stored with the item.
     pub client_flags: u32,
+    /// The item's version, for a later `cas`. Only `gets` returns it.
     pub cas: Option<u64>,
 }
 
 /// A flag in the reply to `mg`, which describes the item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Mark {
+    /// `c`: the item's version.
     Cas(u64),
+    /// `f`: the number that the client stored with the item.
     ClientFlags(u32),
     /// The seconds left, or none if the item never expires.
     Ttl(Option<u64>),

@@ -5,30 +5,41 @@ use std::fmt;
 use super::lines::{Lines, line};
 use super::{Bytes, Key};
 
+/// A command of memcached's text protocol, classic or meta.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Request {
+    /// Reads items. Missing keys are left out of the reply.
     Get(Vec<Key>),
     /// Reads items together with their `cas` numbers.
     Gets(Vec<Key>),
+    /// Stores an item, whether or not the key exists.
     Set(Key, Content),
     /// Stores an item only if the key does not exist.
     Add(Key, Content),
     /// Replaces an item only if it still has this `cas` number.
     Cas(Key, Content, u64),
+    /// Removes an item.
     Delete(Key),
+    /// Increments a number, which wraps around at 2⁶⁴. It does not create a missing item.
     Incr(Key, u64),
     /// Decrements a number, but not below 0.
     Decr(Key, u64),
+    /// Sets an item's time to live, given as in [`Content::exptime`].
     Touch(Key, i32),
+    /// `mg`: reads an item. The flags choose what the reply contains.
     MetaGet(Key, Vec<Flag>),
+    /// `ms`: stores an item, as the flags direct.
     MetaSet(Key, Bytes, Vec<Flag>),
+    /// `md`: removes an item, or marks it as stale with [`Flag::Invalidate`].
     MetaDelete(Key, Vec<Flag>),
 }
 
 /// The value and metadata that `set`, `add` or `cas` stores.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Content {
+    /// The data to store.
     pub value: Bytes,
+    /// A number that the server stores for the client, and does not interpret.
     pub client_flags: u32,
     /// The time to live in seconds, or 0 for no expiry. A value above 30 days is a Unix timestamp.
     pub exptime: i32,

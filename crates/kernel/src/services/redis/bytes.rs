@@ -9,6 +9,7 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Bytes(Arc<[u8]>);
 
+/// The name under which an item is stored.
 pub type Key = Bytes;
 
 impl Bytes {

@@ -28,6 +28,7 @@ impl AccountLock {
         AccountLock { holder: database.in_doubt().map(Holder::Prepared), waiting: Vec::new() }
     }
 
+    /// Tells whether neither a prepared transaction nor the auditor holds the lock.
     pub fn is_free(&self) -> bool {
         self.holder.is_none()
     }
@@ -40,6 +41,7 @@ impl AccountLock {
         }
     }
 
+    /// Puts a request at the end of the lock's queue, and returns the rule for the handler to report.
     pub fn wait_for_lock(&mut self, from: NodeId, message: &Message) -> Rule {
         self.waiting.push((from, message.clone()));
         Rule("wait_for_lock")
@@ -49,6 +51,7 @@ impl AccountLock {
         self.waiting.iter().map(|(_, message)| message)
     }
 
+    /// Drops the waiting requests that `keep` rejects, without an answer.
     pub fn retain_waiting(&mut self, keep: impl Fn(NodeId, &Message) -> bool) {
         self.waiting.retain(|(from, message)| keep(*from, message));
     }

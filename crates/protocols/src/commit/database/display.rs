@@ -12,6 +12,7 @@ use crate::wording::Phrase;
 use crate::{Glance, Row};
 
 impl Database {
+    /// Describes the balance and each log record as lines of the bank's disk.
     pub fn rows(&self, customer: &Account) -> Vec<Row> {
         let record = |(n, record): (usize, &BankLogRecord)| {
             let content = match record {
@@ -82,6 +83,7 @@ impl Database {
 }
 
 impl AccountLock {
+    /// Returns the bank's status while the lock is held, such as `in doubt`.
     pub fn badge(&self) -> Option<Text> {
         Some(match self.holder? {
             Holder::Auditor => Text::new("read by the auditor", "审计员读取中"),
@@ -89,6 +91,7 @@ impl AccountLock {
         })
     }
 
+    /// Describes the lock and its queue as lines of the bank's memory.
     pub fn rows(&self) -> Vec<Row> {
         let locked = Row::new(Text::new("account", "账户"), Text::new("locked", "已锁定"));
         let locked = self.holder.map(|_| locked);

@@ -21,6 +21,7 @@ pub use transaction::{Decision, Transaction};
 /// A bank's disk. It holds both the balance and the log, so that one write changes them atomically.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Database {
+    /// The account's balance. A change that is only promised is not included.
     pub balance: Cents,
     records: Vec<BankLogRecord>,
 }
@@ -42,10 +43,12 @@ impl BankLogRecord {
 }
 
 impl Database {
+    /// Makes a database with the customer's opening balance and an empty log.
     pub fn new(customer: &Account) -> Database {
         Database { balance: customer.balance, records: Vec::new() }
     }
 
+    /// Returns the decision that the log has for `txn`, or `None` if it is unknown or in doubt.
     pub fn outcome_of(&self, txn: Transaction) -> Option<Decision> {
         self.records.iter().find_map(|record| match record {
             BankLogRecord::Outcome(known, decision) if *known == txn => Some(*decision),
@@ -101,6 +104,7 @@ impl Database {
         done.into_iter().chain(last)
     }
 
+    /// Adds the account, the bookings and any doubt of bank `at` to `score`. `customer` has the opening balance.
     pub fn report(&self, at: NodeId, workload: Workload, customer: &Account, score: &mut Score) {
         score.books.accounts.push(Account { balance: self.balance, ..*customer });
         score.books.opening.0 += customer.balance.0;

@@ -14,6 +14,7 @@ use crate::wording::Phrase;
 /// An attempt at a transfer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Transaction {
+    /// The customer's transfer, which is the same in every attempt.
     pub transfer: PaymentId,
     /// The number of times that the coordinator had started. It prevents the reuse of an id after a crash.
     pub epoch: u8,
@@ -37,9 +38,12 @@ impl fmt::Display for Transaction {
     }
 }
 
+/// The outcome of a transaction, which must be the same at every bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Decision {
+    /// Every bank makes its change.
     Commit,
+    /// No bank makes its change.
     Abort,
 }
 
