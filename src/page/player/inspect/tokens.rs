@@ -78,8 +78,10 @@ pub(crate) fn function(source: &str, name: &str) -> Option<Excerpt> {
 
 fn is_head(line: &str, name: &str) -> bool {
     let line = line.trim_start();
-    let line = line.strip_prefix("pub(super) ").unwrap_or(line);
-    let line = line.strip_prefix("pub ").unwrap_or(line);
+    let line = ["pub ", "pub(crate) ", "pub(super) "]
+        .iter()
+        .find_map(|word| line.strip_prefix(word))
+        .unwrap_or(line);
     let rest = line.strip_prefix("fn ").and_then(|rest| rest.strip_prefix(name));
     rest.is_some_and(|rest| rest.starts_with(['(', '<']))
 }

@@ -16,8 +16,9 @@ pub(super) struct Titles {
 
 impl Titles {
     pub(super) fn of(state: &State) -> Titles {
-        let courses =
-            [&state.plan, &state.teach.presented].into_iter().filter(|plan| !plan.lessons.is_empty());
+        let courses = [&state.plan, &state.teach.presented]
+            .into_iter()
+            .filter(|plan| !plan.lessons.is_empty());
         let mut known: Vec<_> = courses.map(|plan| (plan.link(), plan.title.clone())).collect();
         known.dedup();
         Titles { planned: state.teach.planned.title.clone(), known }
