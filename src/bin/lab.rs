@@ -12,7 +12,7 @@ mod worker {
     use std::cell::{Cell, RefCell};
     use std::rc::Rc;
 
-    use faultline::lab::Runner;
+    use faultline_lab::Runner;
     use wasm_bindgen::prelude::Closure;
     use wasm_bindgen::{JsCast, JsValue};
     use web_sys::{DedicatedWorkerGlobalScope, MessageChannel, MessageEvent, MessagePort};

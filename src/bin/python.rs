@@ -11,8 +11,8 @@ fn main() {
 
 mod interpreter {
     use faultline::interpreters::{LUA, PYTHON};
-    use faultline::python::{call, run};
-    use faultline::services::redis::lua;
+    use faultline_kernel::services::redis::lua;
+    use faultline_python::{call, run};
     use js_sys::{Function, Reflect, Uint8Array};
     use wasm_bindgen::prelude::Closure;
     use wasm_bindgen::{JsCast, JsValue};

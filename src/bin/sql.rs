@@ -1,8 +1,8 @@
 //! The parser of users' SQL, as global functions that the page and the laboratory call.
 
 use faultline::interpreters::{SQL, SQL_MARKERS};
-use faultline::services::sql::{Engine, Marked, Recipe, read};
-use faultline::words::Lang;
+use faultline_engine::words::Lang;
+use faultline_sql::{Engine, Marked, Recipe, read};
 use js_sys::Reflect;
 use wasm_bindgen::prelude::Closure;
 
