@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_575, 5_822),
+        counts: (4_579, 5_826),
     },
     Case {
         title: "and chooses one although any one replica crashes",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_319, 1_772),
+        counts: (1_318, 1_771),
     },
     Case {
         title: "an acceptor that forgets its promise lets two values be chosen",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut, Fault::Crash]),
         laws: AGREE,
         finds: Finds::ARunWith(2),
-        counts: (138_717, 173_956),
+        counts: (138_846, 174_086),
     },
     Case {
         title: "and one that does not forget does not",
@@ -80,7 +80,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut, Fault::Crash]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (173_011, 224_635),
+        counts: (172_892, 224_481),
     },
     Case {
         title: "two proposers that never wait overtake each other without any fault",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (10_213, 12_471),
+        counts: (10_220, 12_478),
     },
     Case {
         title: "and Multi-Paxos settles the deposit whichever replica crashes",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (4_079, 4_940),
+        counts: (4_078, 4_939),
     },
     Case {
         title: "a new leader that skips a hole loses what the others have credited there",
@@ -116,7 +116,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash, Fault::Drop]),
         laws: AGREE,
         finds: Finds::ARunWith(2),
-        counts: (5_218, 6_196),
+        counts: (5_220, 6_198),
     },
     Case {
         title: "and one that fills it does not",
@@ -125,7 +125,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash, Fault::Drop]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (53_143, 67_685),
+        counts: (53_202, 67_744),
     },
     Case {
         title: "Raft is safe from any one fault",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_719, 22_869),
+        counts: (19_710, 22_860),
     },
     Case {
         title: "and Raft settles the deposit whichever replica crashes",
@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (5_817, 6_872),
+        counts: (5_829, 6_884),
     },
     Case {
         title: "a leader with a lease and a slow clock shows an old balance",
@@ -152,7 +152,7 @@ pub const CASES: &[Case] = &[
         bounds: a_slow_clock,
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(2),
-        counts: (26_183, 32_179),
+        counts: (26_200, 32_196),
     },
     Case {
         title: "and one that asks the others first does not",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: a_slow_clock,
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::Nothing,
-        counts: (63_754, 105_599),
+        counts: (63_713, 105_558),
     },
     Case {
         title: "of four replicas, one that is silent can be left out safely",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Cut]),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_861, 9_239),
+        counts: (8_849, 9_227),
     },
     Case {
         title: "a leader that answers alone shows an old balance after a pause",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (7_789, 8_847),
+        counts: (7_797, 8_855),
     },
     Case {
         title: "without sessions, a request that arrives twice is credited twice",
@@ -206,7 +206,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::ARunWith(2),
-        counts: (34_763, 41_252),
+        counts: (34_729, 41_218),
     },
     Case {
         title: "and one with sessions does not",
@@ -215,7 +215,7 @@ pub const CASES: &[Case] = &[
         bounds: the_first_leader_restarts,
         laws: CREDITED_ONCE,
         finds: Finds::Nothing,
-        counts: (61_522, 73_504),
+        counts: (61_498, 73_480),
     },
     Case {
         title: "a vote that a crash forgets makes two leaders in a term",
@@ -224,7 +224,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Pause, Fault::Crash]),
         laws: &[Law::ONE_LEADER_A_TERM],
         finds: Finds::ARunWith(2),
-        counts: (819_065, 939_495),
+        counts: (818_640, 939_070),
     },
     Case {
         title: "who votes without comparing logs elects a leader that lacks a deposit",
@@ -233,7 +233,7 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Pause, Fault::Pause]),
         laws: SURVIVES,
         finds: Finds::ARunWith(2),
-        counts: (126_381, 141_669),
+        counts: (126_431, 141_719),
     },
     Case {
         title: "and a replica that remembers its vote does no harm, whenever it pauses and crashes",
@@ -242,7 +242,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { victims: Some(vec![NodeId(3)]), ..only(&[Fault::Pause, Fault::Crash]) },
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (21_876, 29_938),
+        counts: (21_868, 29_930),
     },
     Case {
         title: "Zab is safe from any one fault",
@@ -251,7 +251,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (56_559, 63_645),
+        counts: (56_485, 63_571),
     },
     Case {
         title: "and Zab settles the deposit whichever replica crashes",
@@ -269,7 +269,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (21_767, 23_611),
+        counts: (21_786, 23_630),
     },
     Case {
         title: "a sync asks only the leader, which may be an old one",
@@ -278,7 +278,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (18_359, 20_356),
+        counts: (18_379, 20_376),
     },
     Case {
         title: "a replica that answers with what it knows shows an old balance",
@@ -287,7 +287,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (18_332, 20_329),
+        counts: (18_347, 20_344),
     },
     Case {
         title: "primary, backup and witness are safe from any one fault",
@@ -296,7 +296,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_180, 20_505),
+        counts: (18_161, 20_486),
     },
     Case {
         title: "and settle every deposit whichever of the two crashes",
@@ -305,7 +305,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_293, 9_131),
+        counts: (8_284, 9_122),
     },
     Case {
         title: "a primary that answers before it has copied loses the deposit",
@@ -314,7 +314,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (2_661, 2_961),
+        counts: (2_662, 2_962),
     },
     Case {
         title: "a backup that trusts its time-out makes two primaries",
@@ -332,7 +332,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_710, 21_590),
+        counts: (18_731, 21_611),
     },
     Case {
         title: "and settles the deposit whether head, middle or tail crashes",
@@ -341,7 +341,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (7_852, 8_649),
+        counts: (7_849, 8_646),
     },
     Case {
         title: "a replica that has not heard of a deposit shows an old balance",
@@ -350,7 +350,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (2_384, 2_560),
+        counts: (2_385, 2_561),
     },
     Case {
         title: "and so does a tail without a lease, after one cut",
@@ -359,7 +359,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (12_249, 13_784),
+        counts: (12_243, 13_778),
     },
     Case {
         title: "a primary that was cut off answers without a lease",
@@ -368,7 +368,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::A_BALANCE_READ_IS_CURRENT],
         finds: Finds::ARunWith(1),
-        counts: (2_571, 2_882),
+        counts: (2_574, 2_885),
     },
     Case {
         title: "one server with a log is safe from any two faults",
@@ -377,7 +377,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (27_288, 47_536),
+        counts: (27_247, 47_493),
     },
     Case {
         title: "and from two crashes at any moment, whatever the clocks",
@@ -440,6 +440,6 @@ pub const CASES: &[Case] = &[
         bounds: || only(&[Fault::Crash]),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (397, 543),
+        counts: (398, 544),
     },
 ];

@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::Nothing,
-        counts: (5_897, 6_959),
+        counts: (5_897, 6_961),
     },
     Case {
         title: "who asks again after a payment is declined, because the cache has the new balance",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_947, 7_012),
+        counts: (5_946, 7_012),
     },
     Case {
         title: "of two payments that store their balance, the slower one has the older",
@@ -125,7 +125,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { any_time: true, ..Bounds::timed(1) },
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (15_042, 18_275),
+        counts: (15_050, 18_284),
     },
     Case {
         title: "one that is deleted after it does not",
@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_016, 17_122),
+        counts: (15_013, 17_119),
     },
     Case {
         title: "who does not know the new cache node reads an old balance on the old one",
@@ -152,7 +152,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: CATCHES_UP,
         finds: Finds::ARunWith(1),
-        counts: (419, 573),
+        counts: (420, 574),
     },
     Case {
         title: "unless a payment deletes it on both",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_411, 8_497),
+        counts: (7_421, 8_508),
     },
     Case {
         title: "which also helps when the new cache node leaves again",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_592, 8_784),
+        counts: (7_596, 8_788),
     },
     Case {
         title: "a cache that writes later dies with an acknowledged payment",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SURVIVES,
         finds: Finds::ARunWith(1),
-        counts: (3_022, 3_472),
+        counts: (3_023, 3_473),
     },
     Case {
         title: "unless it has a log",
@@ -188,7 +188,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_103, 6_292),
+        counts: (5_101, 6_290),
     },
     Case {
         title: "or writes before it answers",
@@ -197,6 +197,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_451, 8_916),
+        counts: (7_450, 8_914),
     },
 ];

@@ -33,7 +33,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (7_307, 8_350),
+        counts: (7_315, 8_358),
     },
     Case {
         title: "one that comes late takes the status back",
@@ -51,7 +51,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_785, 21_393),
+        counts: (18_786, 21_393),
     },
     Case {
         title: "so does a question to the provider, under the row's lock",
@@ -60,7 +60,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (25_488, 28_558),
+        counts: (25_471, 28_542),
     },
     Case {
         title: "a second event has another id, and ships again",
@@ -78,7 +78,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (28_394, 32_419),
+        counts: (28_430, 32_459),
     },
     Case {
         title: "so does a conditional update",
@@ -87,7 +87,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (59_676, 65_641),
+        counts: (59_572, 65_538),
     },
     Case {
         title: "a 200 for an order that is not committed yet loses the payment",
@@ -114,7 +114,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::ARunWith(1),
-        counts: (2_247, 2_705),
+        counts: (2_241, 2_699),
     },
     Case {
         title: "with the commit first and the answer last, a paid order ships",
@@ -123,7 +123,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: SHIPPED,
         finds: Finds::Nothing,
-        counts: (2_411, 2_961),
+        counts: (2_404, 2_955),
     },
     Case {
         title: "an order that only the shop has cancelled can still be paid",
@@ -141,7 +141,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: LAWS.split_last().expect("there are laws").1,
         finds: Finds::Nothing,
-        counts: (1_214, 1_490),
+        counts: (1_215, 1_491),
     },
     Case {
         title: "so does a refund",
@@ -150,7 +150,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: LAWS.split_last().expect("there are laws").1,
         finds: Finds::Nothing,
-        counts: (3_297, 4_009),
+        counts: (3_308, 4_019),
     },
     Case {
         title: "notification and return both ship after a check of the status",
@@ -168,7 +168,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (37_771, 41_884),
+        counts: (37_737, 41_845),
     },
     Case {
         title: "a shop that cannot be reached never learns of the payment",
@@ -177,7 +177,7 @@ pub const CASES: &[Case] = &[
         bounds: two_cuts,
         laws: SHIPPED,
         finds: Finds::ARunWith(2),
-        counts: (69_151, 80_620),
+        counts: (69_188, 80_657),
     },
     Case {
         title: "unless it reads the statement",
@@ -186,6 +186,6 @@ pub const CASES: &[Case] = &[
         bounds: two_cuts,
         laws: SHIPPED,
         finds: Finds::Nothing,
-        counts: (785_998, 964_301),
+        counts: (785_688, 964_001),
     },
 ];

@@ -77,7 +77,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (1_715, 2_200),
+        counts: (1_713, 2_198),
     },
     Case {
         title: "a bank that decides alone contradicts the others after one cut",
@@ -86,7 +86,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (1_575, 2_047),
+        counts: (1_572, 2_044),
     },
     Case {
         title: "two-phase commit is safe from any one fault",
@@ -95,7 +95,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_621, 3_363),
+        counts: (2_619, 3_361),
     },
     Case {
         title: "and from any order of events in which one timer ends",
@@ -158,7 +158,7 @@ pub const CASES: &[Case] = &[
         bounds: the_service_crashes_and_a_message_is_lost,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_017, 6_369),
+        counts: (5_018, 6_368),
     },
     Case {
         title: "a coordinator that never comes back leaves the transfer open",
@@ -194,7 +194,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Crash),
         laws: ATOMIC,
         finds: Finds::Nothing,
-        counts: (41_283, 64_904),
+        counts: (41_246, 64_865),
     },
     Case {
         title: "but not when two links are cut",
@@ -203,7 +203,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Cut),
         laws: ATOMIC,
         finds: Finds::ARunWith(2),
-        counts: (9_013, 14_340),
+        counts: (9_015, 14_350),
     },
     Case {
         title: "nor when answers are later than it assumes",
@@ -233,7 +233,7 @@ pub const CASES: &[Case] = &[
         },
         laws: &[Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED],
         finds: Finds::ARunWith(3),
-        counts: (4_151, 5_443),
+        counts: (4_155, 5_447),
     },
     Case {
         title: "whichever of three is gone, the other two finish",
@@ -260,7 +260,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_790, 6_126),
+        counts: (4_784, 6_123),
     },
     Case {
         title: "a Try that comes after its Cancel reserves for ever",
@@ -305,7 +305,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_360, 3_122),
+        counts: (2_369, 3_130),
     },
     Case {
         title: "a Confirm whose answer is lost is booked again",
@@ -323,7 +323,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_607, 3_380),
+        counts: (2_610, 3_384),
     },
     Case {
         title: "a saga in memory begins again after a crash",
@@ -359,7 +359,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_402, 1_798),
+        counts: (1_401, 1_797),
     },
     Case {
         title: "a new idempotency key for each attempt charges twice, if the answer is lost",
@@ -395,7 +395,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_238, 2_823),
+        counts: (2_237, 2_822),
     },
     Case {
         title: "and whichever message is lost, it is settled",
@@ -413,7 +413,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (3_230, 4_063),
+        counts: (3_231, 4_064),
     },
     Case {
         title: "unless the relay marks what it has sent",
@@ -422,7 +422,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_995, 6_238),
+        counts: (4_996, 6_240),
     },
     Case {
         title: "or reads no further than the oldest open transaction",
@@ -431,7 +431,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_972, 6_216),
+        counts: (4_974, 6_219),
     },
     Case {
         title: "and whichever message is lost, both transfers are settled",
@@ -458,7 +458,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (2_631, 3_306),
+        counts: (2_625, 3_299),
     },
     Case {
         title: "a message that is sent after the commit dies with its sender",
@@ -467,7 +467,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (2_031, 2_604),
+        counts: (2_036, 2_609),
     },
     Case {
         title: "a check-back that takes no row for a rollback drops a slow transaction's message",
@@ -485,7 +485,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_008, 4_939),
+        counts: (4_011, 4_942),
     },
     Case {
         title: "unless a second fault loses that commit",
@@ -494,7 +494,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(2),
-        counts: (35_765, 50_345),
+        counts: (35_795, 50_382),
     },
     Case {
         title: "a check-back that inserts a marker survives any two faults",
@@ -503,7 +503,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (293_258, 413_346),
+        counts: (293_276, 413_386),
     },
     Case {
         title: "also with an immunity time, and a consumer that looks for the row",
@@ -512,7 +512,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (364_650, 510_659),
+        counts: (364_534, 510_537),
     },
     Case {
         title: "and so does one that answers unknown",
@@ -521,7 +521,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (284_788, 400_617),
+        counts: (285_073, 400_934),
     },
     Case {
         title: "who erases a lock without a look at the primary loses half",
@@ -530,7 +530,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (4_838, 5_600),
+        counts: (4_830, 5_593),
     },
     Case {
         title: "who asks the primary first is safe from any one fault",
@@ -539,7 +539,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (6_478, 7_506),
+        counts: (6_474, 7_504),
     },
     Case {
         title: "whichever message is lost, the next try cleans up",
@@ -566,7 +566,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_851, 3_466),
+        counts: (2_853, 3_468),
     },
     Case {
         title: "and a refusal reaches those who have to undo their part",
@@ -575,7 +575,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_876, 4_658),
+        counts: (3_871, 4_653),
     },
     Case {
         title: "without any fault, if she pays twice at once",
@@ -593,7 +593,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (5_219, 6_680),
+        counts: (5_228, 6_689),
     },
     Case {
         title: "nor in three-phase commit",
@@ -602,7 +602,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (3_268, 4_090),
+        counts: (3_268, 4_091),
     },
     Case {
         title: "nor in Paxos Commit, whose coordinators run both",
@@ -611,7 +611,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (14_772, 17_930),
+        counts: (14_776, 17_938),
     },
     Case {
         title: "nor in TCC, which freezes the money of the first",
@@ -620,7 +620,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_073, 8_899),
+        counts: (7_077, 8_905),
     },
     Case {
         title: "nor in Percolator, which sees the conflict",
@@ -629,7 +629,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (24_699, 28_140),
+        counts: (24_711, 28_151),
     },
     Case {
         title: "nor if they pay each other, as all lock in one order",
@@ -670,7 +670,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_WITH_A_SHARED_LIMIT,
         finds: Finds::Nothing,
-        counts: (9_570, 11_785),
+        counts: (9_562, 11_776),
     },
     Case {
         title: "whenever the second begins",
@@ -679,7 +679,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { any_time: true, ..so_often(1, Fault::Crash) },
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (22_274, 29_858),
+        counts: (22_272, 29_864),
     },
     Case {
         title: "who spends without the global lock makes money when Seata undoes the transfer",
@@ -688,7 +688,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: &[Law::MONEY_IS_CONSERVED],
         finds: Finds::ARunWith(1),
-        counts: (264, 316),
+        counts: (261, 313),
     },
     Case {
         title: "but not with it, whatever fails, and whatever else is transferred",
@@ -697,7 +697,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (23_417, 27_732),
+        counts: (23_431, 27_750),
     },
     Case {
         title: "without a recovery job, one lost message locks an account for ever",
@@ -715,7 +715,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (926, 1_059),
+        counts: (925, 1_058),
     },
     Case {
         title: "however rarely it runs",
@@ -724,7 +724,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ATOMIC,
         finds: Finds::ARunWith(1),
-        counts: (1_064, 1_211),
+        counts: (1_063, 1_210),
     },
     Case {
         title: "a job that skips them splits none",
@@ -733,7 +733,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (6_951, 8_582),
+        counts: (6_952, 8_583),
     },
     Case {
         title: "and ends what lost messages leave prepared",
@@ -742,7 +742,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(2, Fault::Drop),
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (2_068, 2_422),
+        counts: (2_063, 2_417),
     },
     Case {
         title: "but it dies with a coordinator that never comes back",

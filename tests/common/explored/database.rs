@@ -48,7 +48,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (4_719, 5_231),
+        counts: (4_722, 5_234),
     },
     Case {
         title: "a row that is deleted and inserted again restarts at version 1, so its token is no newer",
@@ -57,7 +57,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (4_738, 5_252),
+        counts: (4_739, 5_253),
     },
     Case {
         title: "a row with conditional updates is safe from any one fault",
@@ -66,7 +66,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (12_259, 13_796),
+        counts: (12_258, 13_795),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row",
@@ -120,7 +120,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (929, 1_210),
+        counts: (931, 1_212),
     },
     Case {
         title: "a watchdog that raises a version stops in the end, so the search is finite",
@@ -129,7 +129,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (14_001, 15_634),
+        counts: (13_996, 15_628),
     },
     Case {
         title: "a watchdog that raises a version stops when its worker crashes",
@@ -138,7 +138,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (929, 1_210),
+        counts: (931, 1_212),
     },
     Case {
         title: "a row lock without a token charges twice after one pause",
@@ -147,7 +147,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (6_646, 7_610),
+        counts: (6_648, 7_612),
     },
     Case {
         title: "a version that is rolled back is issued twice",
@@ -156,7 +156,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_376, 10_632),
+        counts: (9_372, 10_627),
     },
     Case {
         title: "a row lock with a number from a sequence is safe from any one fault",
@@ -165,7 +165,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_853, 17_940),
+        counts: (15_840, 17_929),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row lock",
@@ -183,7 +183,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(2),
-        counts: (51_756, 55_770),
+        counts: (51_785, 55_806),
     },
     Case {
         title: "it does not forget the sequence, so the money is safe",
@@ -192,7 +192,7 @@ pub const CASES: &[Case] = &[
         bounds: the_database_crashes,
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (61_157, 66_170),
+        counts: (61_179, 66_202),
     },
     Case {
         title: "a session that stays open keeps its row locks when its client is gone",
@@ -201,7 +201,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::ARunWith(1),
-        counts: (540, 738),
+        counts: (539, 737),
     },
     Case {
         title: "a session that is closed when idle lets the order be settled",
@@ -210,7 +210,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (854, 1_243),
+        counts: (856, 1_245),
     },
     Case {
         title: "two rows in opposite order: one pause, and each waits for the other",
@@ -228,7 +228,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_pauses,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (2_748, 2_969),
+        counts: (2_751, 2_972),
     },
     Case {
         title: "locking in one order prevents it",
@@ -237,7 +237,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_pauses,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (2_639, 2_854),
+        counts: (2_641, 2_856),
     },
     Case {
         title: "a write that ignores the version is a lost update",
@@ -246,7 +246,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (970, 1_084),
+        counts: (968, 1_082),
     },
     Case {
         title: "a version that is checked keeps the money safe from any one fault",
@@ -255,7 +255,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (5_448, 6_260),
+        counts: (5_446, 6_258),
     },
     Case {
         title: "and from any order of events in which three timers end, as a version",

@@ -45,7 +45,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_906, 11_245),
+        counts: (8_892, 11_232),
     },
     Case {
         title: "and among three, by wait-die",
@@ -54,7 +54,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (29_890, 34_243),
+        counts: (29_880, 34_234),
     },
     Case {
         title: "wait-die is safe from any one fault",
@@ -63,7 +63,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_182, 21_427),
+        counts: (19_170, 21_414),
     },
     Case {
         title: "and from any order of events in which four timers end, as wait-die",
@@ -81,7 +81,7 @@ pub const CASES: &[Case] = &[
         bounds: a_crash_and_a_late_message,
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (15_544, 18_632),
+        counts: (15_529, 18_615),
     },
     Case {
         title: "wound-wait: whichever message is late, the order is settled",
@@ -90,7 +90,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (7_029, 9_419),
+        counts: (7_038, 9_429),
     },
     Case {
         title: "and among three, by wound-wait",
@@ -99,7 +99,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_857, 11_527),
+        counts: (8_862, 11_533),
     },
     Case {
         title: "wound-wait is safe from any one fault",
@@ -108,7 +108,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_338, 22_041),
+        counts: (19_346, 22_049),
     },
     Case {
         title: "and from any order of events in which three timers end, as wound-wait",
@@ -144,7 +144,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (21_157, 23_220),
+        counts: (21_167, 23_229),
     },
     Case {
         title: "detection: the youngest in the cycle gives up, and the order is settled whichever message is late",
@@ -153,7 +153,7 @@ pub const CASES: &[Case] = &[
         bounds: one_disturbance,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (42_844, 50_137),
+        counts: (42_914, 50_208),
     },
     Case {
         title: "if whoever detects the deadlock gives up, both may do so again and again",
@@ -171,7 +171,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (30_250, 33_745),
+        counts: (30_261, 33_755),
     },
     Case {
         title: "and from any order of events in which four timers end, as detection",
@@ -203,6 +203,6 @@ pub const CASES: &[Case] = &[
         bounds: one_late_message,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (10_516, 11_377),
+        counts: (10_531, 11_392),
     },
 ];

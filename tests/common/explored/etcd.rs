@@ -29,7 +29,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (18_526, 19_461),
+        counts: (18_531, 19_466),
     },
     Case {
         title: "a key deleted between the read and the watch is waited for for ever",
@@ -56,7 +56,7 @@ pub const CASES: &[Case] = &[
         bounds: one_fault,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_187, 4_618),
+        counts: (4_184, 4_615),
     },
     Case {
         title: "and from any order of events in which two timers end, as keys in etcd",
@@ -74,6 +74,6 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (584, 820),
+        counts: (585, 821),
     },
 ];

@@ -31,7 +31,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (10_628, 11_238),
+        counts: (10_633, 11_242),
     },
     Case {
         title: "removing a stale file by its name can remove another's fresh one",
@@ -40,7 +40,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (16_241, 16_922),
+        counts: (16_219, 16_903),
     },
     Case {
         title: "a chain of files that nobody removes is safe from any one fault",
@@ -49,7 +49,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (35_858, 38_184),
+        counts: (35_848, 38_176),
     },
     Case {
         title: "and from any order of events in which three timers end",
@@ -85,7 +85,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (37_911, 40_698),
+        counts: (37_905, 40_692),
     },
     Case {
         title: "a watchdog that creates files stops when its worker crashes",

@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_650, 1_908),
+        counts: (1_652, 1_910),
     },
     Case {
         title: "and so are three workers at once",
@@ -59,7 +59,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_999, 9_819),
+        counts: (8_010, 9_830),
     },
     Case {
         title: "without the timestamp as a token a charge outlives the worker that sent it",
@@ -122,7 +122,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (941, 1_089),
+        counts: (941, 1_088),
     },
     Case {
         title: "and three workers at once",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_030, 8_172),
+        counts: (7_022, 8_164),
     },
     Case {
         title: "a lost request: two enter",
@@ -167,7 +167,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Crash, 0),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_043, 1_202),
+        counts: (1_042, 1_201),
     },
     Case {
         title: "and so are three workers at once, with quorums",
@@ -176,7 +176,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Crash, 0),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_949, 4_767),
+        counts: (3_961, 4_778),
     },
     Case {
         title: "and any order of events in which three timers end, among three",

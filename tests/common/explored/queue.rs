@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (7_007, 7_779),
+        counts: (7_010, 7_782),
     },
     Case {
         title: "a slow worker is taken for dead, and its top-up credited twice",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Pause),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_531, 3_639),
+        counts: (3_530, 3_638),
     },
     Case {
         title: "a reliable queue with a keyed effect loses and doubles nothing",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (17_077, 18_432),
+        counts: (17_089, 18_444),
     },
     Case {
         title: "and credits everything in the end if a worker dies",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (6_273, 6_546),
+        counts: (6_267, 6_540),
     },
     Case {
         title: "an account that is credited outside the job’s transaction is credited again",
@@ -80,7 +80,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (6_766, 7_001),
+        counts: (6_772, 7_007),
     },
     Case {
         title: "in one transaction nothing is lost or doubled",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (47_963, 52_979),
+        counts: (47_937, 52_953),
     },
     Case {
         title: "a worker whose claim is over credits all the same",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Pause),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (1_459, 1_547),
+        counts: (1_461, 1_549),
     },
     Case {
         title: "one whose clock is ahead takes over what another is working on",
@@ -116,7 +116,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Jump),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (368, 395),
+        counts: (369, 396),
     },
     Case {
         title: "a job that takes longer than its claim is credited twice without any fault",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Jump, 1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (13_658, 15_404),
+        counts: (13_641, 15_387),
     },
     Case {
         title: "an early acknowledgement loses the task of a dead worker",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (76_890, 85_046),
+        counts: (76_907, 85_063),
     },
     Case {
         title: "a worker that has lost its lock credits all the same",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (10_189, 11_148),
+        counts: (10_187, 11_146),
     },
     Case {
         title: "a job that stalls twice is given up",
@@ -197,7 +197,7 @@ pub const CASES: &[Case] = &[
         bounds: two_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (22_172, 24_436),
+        counts: (22_166, 24_430),
     },
     Case {
         title: "a stolen task is neither lost nor done twice",
@@ -206,7 +206,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_880, 9_090),
+        counts: (8_885, 9_095),
     },
     Case {
         title: "a batch that outlasts the poll interval is credited twice",
@@ -247,7 +247,7 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (1_463, 1_539),
+        counts: (1_464, 1_540),
     },
     Case {
         title: "an offset that is committed before the work loses top-ups",
@@ -274,7 +274,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (26_787, 31_067),
+        counts: (26_802, 31_082),
     },
     Case {
         title: "and the group credits everything although a member dies",
@@ -283,6 +283,6 @@ pub const CASES: &[Case] = &[
         bounds: || a_worker(Fault::Crash),
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (2_862, 3_101),
+        counts: (2_864, 3_103),
     },
 ];

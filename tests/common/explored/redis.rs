@@ -41,7 +41,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (3_876, 4_198),
+        counts: (3_880, 4_202),
     },
     Case {
         title: "with one idempotency key an order, no fault charges twice, even without fencing",
@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (7_857, 8_793),
+        counts: (7_858, 8_796),
     },
     Case {
         title: "without fencing and time, the order of events alone charges twice",
@@ -95,7 +95,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2).with(Fault::Pause, 0).with(Fault::Cut, 0),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (33_825, 43_671),
+        counts: (33_776, 43_616),
     },
     Case {
         title: "a file synced every second loses the lock and its token in a crash",
@@ -104,7 +104,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (828, 913),
+        counts: (827, 912),
     },
     Case {
         title: "a file synced before each reply survives two crashes",
@@ -113,7 +113,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 2)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (30_900, 37_027),
+        counts: (30_873, 37_005),
     },
     Case {
         title: "a replica that has not heard of the lock grants it again, with the same token",
@@ -122,7 +122,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (4_473, 4_780),
+        counts: (4_470, 4_778),
     },
     Case {
         title: "one fault alone does not: the message to the replica is already in flight",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (20_020, 22_448),
+        counts: (20_018, 22_444),
     },
     Case {
         title: "waiting for the replica is safe from any one fault, even a pause of the master",
@@ -140,7 +140,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (54_226, 59_427),
+        counts: (54_278, 59_482),
     },
     Case {
         title: "waiting for the replica is safe from a crash of the master",
@@ -149,7 +149,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (23_176, 25_551),
+        counts: (23_162, 25_535),
     },
     Case {
         title: "but not if the master restarts empty, and the replica copies it",
@@ -158,7 +158,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(3, Faults::NONE.with(Fault::Crash, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (12_435, 13_511),
+        counts: (12_427, 13_503),
     },
     Case {
         title: "a Redlock master that forgets allows a second majority",
@@ -167,7 +167,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::ARunWith(2),
-        counts: (3_018, 3_898),
+        counts: (3_017, 3_896),
     },
     Case {
         title: "one that stays away for a lease does not",
@@ -176,7 +176,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Crash, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (35_867, 39_910),
+        counts: (35_849, 39_897),
     },
     Case {
         title: "a master whose clock jumps allows a second majority",
@@ -194,7 +194,7 @@ pub const CASES: &[Case] = &[
         bounds: || of_node(4, Faults::NONE.with(Fault::Jump, 1).with(Fault::Drop, 1)),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (629, 669),
+        counts: (630, 670),
     },
     Case {
         title: "a release that does not compare deletes another's lock after one pause",
@@ -203,7 +203,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (3_886, 4_202),
+        counts: (3_887, 4_203),
     },
     Case {
         title: "a release that compares does not",
@@ -239,7 +239,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(2),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_384, 9_571),
+        counts: (9_372, 9_560),
     },
     Case {
         title: "a reply that is read does not",
@@ -275,7 +275,7 @@ pub const CASES: &[Case] = &[
         bounds: a_pause,
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (2_512, 2_571),
+        counts: (2_511, 2_570),
     },
     Case {
         title: "a fencing token does, with a watchdog too",
@@ -284,6 +284,6 @@ pub const CASES: &[Case] = &[
         bounds: a_pause,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_569, 5_867),
+        counts: (5_563, 5_862),
     },
 ];

@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: two_lost_messages,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_297, 1_388),
+        counts: (1_299, 1_389),
     },
     Case {
         title: "a paused process renews nothing, and an RLock has no token",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_529, 9_596),
+        counts: (8_525, 9_595),
     },
     Case {
         title: "whichever worker crashes, and whenever, the order is settled",

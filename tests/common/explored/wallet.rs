@@ -30,7 +30,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_050, 7_167),
+        counts: (5_049, 7_168),
     },
     Case {
         title: "in MySQL by a deadlock",
@@ -39,7 +39,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (6_311, 8_942),
+        counts: (6_313, 8_942),
     },
     Case {
         title: "a balance that is written back undoes the other payment",
@@ -57,7 +57,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_907, 4_098),
+        counts: (2_905, 4_096),
     },
     Case {
         title: "a row that is locked when it is read cannot change",
@@ -66,7 +66,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_692, 5_243),
+        counts: (3_678, 5_228),
     },
     Case {
         title: "an UPDATE with an old version finds no row",
@@ -75,7 +75,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_086, 7_268),
+        counts: (5_080, 7_261),
     },
     Case {
         title: "a constraint tests the new balance",
@@ -84,7 +84,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_044, 7_159),
+        counts: (5_037, 7_154),
     },
     Case {
         title: "a mutex in each server keeps nobody out",
@@ -120,7 +120,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::Nothing,
-        counts: (4_009, 5_656),
+        counts: (4_015, 5_662),
     },
     Case {
         title: "unless the snapshot is older than the lock",
@@ -165,7 +165,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: TWICE,
         finds: Finds::Nothing,
-        counts: (6_332, 8_965),
+        counts: (6_323, 8_957),
     },
     Case {
         title: "a deadlock loses no money",
@@ -174,7 +174,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_859, 6_759),
+        counts: (4_858, 6_758),
     },
     Case {
         title: "the next holder of a lock reads before the commit",
@@ -192,6 +192,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::ARunWith(1),
-        counts: (1_511, 1_933),
+        counts: (1_505, 1_927),
     },
 ];

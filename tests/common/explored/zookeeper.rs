@@ -17,7 +17,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (6_765, 7_338),
+        counts: (6_772, 7_346),
     },
     Case {
         title: "deleting a node by its name can delete another's",
@@ -26,7 +26,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::ARunWith(1),
-        counts: (7_495, 8_089),
+        counts: (7_499, 8_093),
     },
     Case {
         title: "an ephemeral node is safe from any one fault",
@@ -35,7 +35,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_562, 20_290),
+        counts: (18_579, 20_305),
     },
     Case {
         title: "and from any order of events in which two timers end, as a node",
@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: a_worker_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (736, 1_015),
+        counts: (738, 1_017),
     },
     Case {
         title: "a queue without its numbers charges twice after one pause",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::ARunWith(1),
-        counts: (9_883, 10_660),
+        counts: (9_875, 10_654),
     },
     Case {
         title: "without a mark, a lost reply loses the node, and its owner waits for itself",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_858, 18_512),
+        counts: (16_861, 18_516),
     },
     Case {
         title: "and from any order of events in which two timers end, as a queue",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_554, 18_241),
+        counts: (16_577, 18_264),
     },
     Case {
         title: "a queue moves up when its head crashes: the order is settled whichever worker crashes, and whenever",
