@@ -229,6 +229,8 @@ impl State {
     pub(in crate::page) fn visit_finding(&mut self, run: u32) {
         self.screen.is_home = false;
         self.visit(Place { run, ..self.lab.place });
+        // The sheet may have lost that run meanwhile.
+        self.screen.is_home |= !self.shows_own_run();
     }
 
     fn close_sheet(&mut self) {
