@@ -75,7 +75,10 @@ fn slider(script: &str, title: &str) -> (Timeline, Sweep) {
     let mut run = Script::parse(script).expect(script).play().timeline;
     run.play_out();
     let names = run.world().names();
-    let is_wanted = |sweep: &Sweep| what_if::dial(Lang::En, &names, &sweep.dial).starts_with(title);
+    let is_wanted = |sweep: &Sweep| {
+        let name = what_if::dial(Lang::En, &names, &sweep.dial);
+        name.strip_prefix(title).is_some_and(|rest| !rest.starts_with(char::is_alphabetic))
+    };
     let mut sweep = Sweep::with_returns(&run).into_iter().find(is_wanted).expect(title).widened();
     while sweep.go_on(&run) {}
     (run, sweep)

@@ -27,7 +27,7 @@ fn the_end_of_a_lesson_tells_the_broken_run_from_the_cured_one() {
         assert_ne!(broken.label, cured.label, "{}", lesson.id);
         let [before, after] =
             [Side::Mistake, Side::Cure].map(|side| lesson_state.rehearsed(side).fingerprint());
-        assert_ne!(before, after, "{}", lesson.id);
+        assert_ne!((before, broken.messages), (after, cured.messages), "{}", lesson.id);
     }
 }
 

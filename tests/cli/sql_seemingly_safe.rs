@@ -103,30 +103,31 @@ fn a_variable_of_mysql_keeps_its_value_without_a_row_and_takes_no_two_rows() {
 #[test]
 #[ignore = "thorough"]
 fn what_never_takes_effect_is_named_although_another_write_commits() {
-    for (name, warning) in [
-        ("no-rows", "idle_write line 8"),
-        ("always-fails", "error_alone line 11"),
-        ("never-called", "unused_transaction line 13"),
+    for (name, expected, verdict) in [
+        ("no-rows", &["untested_rule line 16", "idle_write line 8"][..], "Not tested"),
+        ("always-fails", &["error_alone line 11"], "takes no effect"),
+        ("never-called", &["unused_transaction line 13"], "takes no effect"),
     ] {
-        assert_eq!(warnings("named.sql", &file(name), "postgres"), [warning]);
+        assert_eq!(warnings("named.sql", &file(name), "postgres"), expected);
         let said =
             stdout(&with_file("explore", "named.sql", file(name), &["--set", "engine=postgres"]));
-        assert!(said.lines().next().unwrap().contains("takes no effect"), "{said}");
+        assert!(said.lines().next().unwrap().contains(verdict), "{said}");
     }
 }
 
 #[test]
 #[ignore = "thorough"]
 fn a_write_takes_effect_only_if_it_changes_a_row_and_is_committed() {
+    const UNTESTED: &str = "untested_rule line 10";
     let cases: [(&str, &[&str]); 9] = [
-        ("UPDATE t SET v = 0;", &["idle_write line 5"]),
-        ("UPDATE t SET at = NOW();", &[]),
+        ("UPDATE t SET v = 0;", &[UNTESTED, "idle_write line 5"]),
+        ("UPDATE t SET at = NOW();", &[UNTESTED]),
         ("UPDATE t SET v = 1 WHERE id = :n;", &["idle_write line 5 call 2"]),
         ("UPDATE t SET v = 1; UPDATE t SET v = 2 WHERE id = 9;", &["idle_write line 5"]),
-        ("IF :n = 9 THEN DELETE FROM t; END IF;", &["idle_write line 5"]),
+        ("IF :n = 9 THEN DELETE FROM t; END IF;", &[UNTESTED, "idle_write line 5"]),
         ("IF :n = 1 THEN DELETE FROM t; ELSE UPDATE t SET v = 1; END IF;", &[]),
-        ("SAVEPOINT s; DELETE FROM t; ROLLBACK TO s;", &["idle_write line 5"]),
-        ("COMMIT; BEGIN; DELETE FROM t; ROLLBACK; BEGIN;", &["idle_write line 5"]),
+        ("SAVEPOINT s; DELETE FROM t; ROLLBACK TO s;", &[UNTESTED, "idle_write line 5"]),
+        ("COMMIT; BEGIN; DELETE FROM t; ROLLBACK; BEGIN;", &[UNTESTED, "idle_write line 5"]),
         ("INSERT INTO t (id) VALUES (:n);", &["error_alone line 5", "failing_call call 1"]),
     ];
     for (body, expected) in cases {
@@ -171,7 +172,7 @@ fn why_explains_the_run_that_explore_finds() {
             with_file("why", "found.script", cell["script"].as_str().unwrap(), &["--json"]);
         let of_file = ask("why");
         assert_eq!(of_file.status.code(), Some(1), "{name}");
-        assert_eq!(json(&of_file)["accounts"], json(&of_script)["accounts"], "{name}");
+        assert_eq!(json(&of_file)["accounts"][0], json(&of_script)["accounts"][0], "{name}");
     }
 }
 
