@@ -1,7 +1,7 @@
 //! The simulated world: nodes, a network and time. It knows no protocol.
 //!
-//! A world is a value, and [`World::apply`] is the only way it changes. In reading order: [`time`], [`node`],
-//! [`network`], [`action`] (what can happen), [`protocol`], [`outcome`] (what a step did) and the [`world`] that holds them.
+//! A world is a value, and [`World::apply`] is the only way it changes. In reading order: [`time`], `node`,
+//! `network`, `action` (what can happen), `protocol`, `outcome` (what a step did) and the [`world`] that holds them.
 //!
 //! [`services`] has Redis, memcached, ZooKeeper, etcd and a file system as state machines. [`text`] holds a text in
 //! English and Chinese, for all the crates above.

@@ -206,7 +206,7 @@ impl<P: Protocol> Context<'_, P> {
         self.rng.span((low, high))
     }
 
-    /// Draws a random span to break a tie between nodes. See [`Rng::span_apart`].
+    /// Draws a random span to break a tie between nodes. See `Rng::span_apart`.
     pub fn draw_apart(&mut self, low: Span, high: Span, nth: u8, of: u8) -> Span {
         self.rng.span_apart((low, high), nth, of)
     }

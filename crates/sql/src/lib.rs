@@ -33,7 +33,7 @@
 //! - results that depend on the clock, on the order of random UUIDs, or on how a quotient is rounded;
 //! - results that depend on a comparison that is not known, such as the order of `ann` and `Bob`: see `tree::likeness`.
 //!
-//! The limits are [`MAX_SQL_BYTES`], [`MAX_ROWS`], [`MAX_CALLS`] and [`MAX_NESTING`].
+//! The limits are [`MAX_SQL_BYTES`], [`MAX_ROWS`], [`MAX_CALLS`] and `MAX_NESTING`.
 //!
 //! # Where real servers can differ
 //! - They choose an index by cost, and the model by rule: see [`Server::assumed_indexes`]. In

@@ -1,7 +1,7 @@
 //! Searches everything that can happen to a world, within bounds.
 //!
-//! There are two kinds of search ([`Way`]). [`asynchronous`] ignores time: any message may arrive next, and any timer
-//! may fire. A law that holds there holds whatever the network and the clocks do. [`timed`] keeps the ordinary schedule
+//! There are two kinds of search ([`Way`]). `asynchronous` ignores time: any message may arrive next, and any timer
+//! may fire. A law that holds there holds whatever the network and the clocks do. `timed` keeps the ordinary schedule
 //! and adds faults: none, then one, then two. So it finds a run with the fewest faults and, if that is cheap, a
 //! shortest such run. This makes its runs the best ones to show to a person.
 //!

@@ -1,4 +1,4 @@
-//! A run: the [`timeline`] of its steps, and the [`director`] that chooses the next one.
+//! A run: the `timeline` of its steps, and the `director` that chooses the next one.
 //!
 //! A step is a wait followed by an action, so idle time needs no steps of its own.
 //!

@@ -37,7 +37,7 @@ pub struct Timeline {
     pub(crate) awaits_second_click: bool,
 }
 
-/// The reason why a run stopped before it met its [`Until`](crate::Until).
+/// The reason why a run stopped before it met its [`Until`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PlayError {
     /// Nothing is left that would happen by itself.

@@ -23,7 +23,7 @@ pub struct Member {
     pub name: String,
     /// The node's part in its arena, such as server or bank.
     pub role: Role,
-    /// The node's program. [`Member::new`] wraps any [`Actor`] for this field.
+    /// The node's program. [`Member::new`] wraps any `Actor` for this field.
     pub actor: Arc<dyn AnyActor>,
 }
 

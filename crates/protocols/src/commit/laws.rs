@@ -15,7 +15,7 @@ pub(super) const DECLINED_MOVES_NOTHING: Law = Law {
     ..Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED
 };
 
-/// The laws that every commit protocol should keep, for [`Nodes::open`].
+/// The laws that every commit protocol should keep, for `Nodes::open`.
 pub const LAWS: [Law; 7] = [
     Law::A_TRANSFER_IS_ATOMIC,
     Law::A_TRANSFER_HAPPENS_ONCE,

@@ -66,7 +66,7 @@ pub const fn third_of(lease: Span) -> Span {
 pub const REPLY_TIMEOUT: Span = Span::s(2);
 
 /// The arena's quantities: the number of workers, their time to work, and the times to retry, to ask again and to wait
-/// for the bank. [`with_workload`](crate::lock::with_workload) adds a lock's own.
+/// for the bank. [`with_workload`] adds a lock's own.
 pub const WORKLOAD: [Quantity; 5] = [WORKERS, WORK, RETRY, ASK_AGAIN, BANK_TIMEOUT];
 
 pub(super) const WORKERS: Quantity = Quantity {

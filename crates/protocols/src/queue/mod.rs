@@ -142,7 +142,7 @@ impl Workload {
 pub struct Nodes<F> {
     /// The queue's server. Its id is [`QUEUE`].
     pub queue: Member,
-    /// The [`Feed`](worker::Feed) that every worker uses.
+    /// The [`Feed`] that every worker uses.
     pub feed: F,
     /// The messages with which the gateway fills the queue.
     pub errand: Errand,

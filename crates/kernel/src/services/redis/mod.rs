@@ -26,7 +26,7 @@
 //! [`Request`] and [`Reply`]; [`Deadlines`]; the commands, one function each, in `strings`, `lists`, `hashes`, `sets`,
 //! `expiry`, `generic` and `eval`; [`waiting`], for the clients of an empty list; [`channels`], for those who
 //! subscribe; [`resp`], the wire format; [`connection`] and `transaction`, what a server answers apart from its
-//! keyspace; [`effect`], what a command changed, which is what [`append_only`] files and [`replication`] consist of.
+//! keyspace; `effect`, what a command changed, which is what [`append_only`] files and [`replication`] consist of.
 
 pub mod append_only;
 mod bytes;

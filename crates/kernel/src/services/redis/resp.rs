@@ -5,7 +5,7 @@
 //! a short message cannot cause a large allocation.
 //!
 //! Redis allows 512 MB per argument and 2^31 arguments. Our limits are [`MAX_BULK`], the lowest that
-//! Redis can be configured to (`proto-max-bulk-len`), and [`MAX_REQUEST`]. The errors are the same.
+//! Redis can be configured to (`proto-max-bulk-len`), and `MAX_REQUEST`. The errors are the same.
 
 use std::fmt;
 
@@ -43,7 +43,7 @@ pub enum ProtocolError {
     TooBigInlineRequest,
     /// Quotes in an inline command do not balance.
     UnbalancedQuotes,
-    /// The request exceeds [`MAX_REQUEST`].
+    /// The request exceeds `MAX_REQUEST`.
     TooBigRequest,
 }
 

@@ -5,24 +5,24 @@
 //!
 //! - [`server`]: the rules for all servers, and what a server keeps.
 //! - [`log`]: the persistent state.
-//! - [`election`]: sections 5.2 and 5.4.1, and pre-vote (thesis 9.6).
-//! - [`replication`]: sections 5.3 and 5.4.2.
-//! - [`clients`]: section 8, with the sessions and reads of chapter 6 of the thesis.
-//! - [`lease`]: reads that need no round of heartbeats (thesis 6.4.1).
-//! - [`membership`]: one server is removed at a time (thesis, chapter 4).
-//! - [`joining`]: a server joins, once it has caught up (thesis 4.2.1).
-//! - [`snapshot`]: section 7.
-//! - [`transfer`]: the leader hands over to another server on request (thesis 3.10).
+//! - `election`: sections 5.2 and 5.4.1, and pre-vote (thesis 9.6).
+//! - `replication`: sections 5.3 and 5.4.2.
+//! - `clients`: section 8, with the sessions and reads of chapter 6 of the thesis.
+//! - `lease`: reads that need no round of heartbeats (thesis 6.4.1).
+//! - `membership`: one server is removed at a time (thesis, chapter 4).
+//! - `joining`: a server joins, once it has caught up (thesis 4.2.1).
+//! - `snapshot`: section 7.
+//! - `transfer`: the leader hands over to another server on request (thesis 3.10).
 //!
 //! # When an entry is committed
-//! All four steps are in [`replication`].
+//! All four steps are in `replication`.
 //! 1. The leader writes the entry to its disk and sends it: `append`.
 //! 2. A follower whose log matches up to there writes it to its disk, then replies: `on_append_entries`.
 //! 3. The leader commits it once a majority has it **and** it is of the leader's current term:
 //!    `advance_commit_index`. An entry of an older term is committed only with such an entry after it.
 //! 4. Followers learn of the commit from `leader_commit` in a later AppendEntries: `on_append_entries`.
 //!
-//! A committed entry stays, because no server that lacks it can be elected: `is_up_to_date` in [`election`].
+//! A committed entry stays, because no server that lacks it can be elected: `is_up_to_date` in `election`.
 //!
 //! # The mistakes
 //! - `vote: in-memory`. A server that restarts forgets its vote, votes again, and a term has two leaders.

@@ -1,9 +1,9 @@
 //! Locks without a server: the workers agree by messages.
 //!
-//! - [`clock`]: orders their requests.
-//! - [`lamport`]: every worker keeps the queue of all requests.
+//! - `clock`: orders their requests.
+//! - `lamport`: every worker keeps the queue of all requests.
 //! - [`maekawa`]: ask a quorum; any two quorums have a member in common.
-//! - [`ricart_agrawala`]: ask everybody; a worker that asked earlier replies later.
+//! - `ricart_agrawala`: ask everybody; a worker that asked earlier replies later.
 //!
 //! There is no lease. A paused worker does not lose its lock, and a dead holder keeps it for ever.
 //!

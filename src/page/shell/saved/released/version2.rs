@@ -1,4 +1,4 @@
-//! Migrates a session of version 2, which is a row of [fields](crate::fields) without names.
+//! Migrates a session of version 2, which is a row of [fields](super::fields) without names.
 
 use std::str::FromStr;
 
