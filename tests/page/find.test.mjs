@@ -76,7 +76,7 @@ test("a file takes the progress from a desk to a phone, which continues at the s
   for (const [buffer, answer] of [
     [Buffer.alloc(9_000_000), "too large"],
     [Buffer.from("run lock/redis"), "not a progress file"],
-    [saved, "Added to your progress: 1 done, 1 begun."],
+    [saved, "lessons done: 1; lessons begun: 1"],
   ]) {
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByText("Open progress").tap()]);
     await chooser.setFiles({ name: "progress.json", mimeType: "application/json", buffer });

@@ -105,20 +105,25 @@ impl LessonState {
     pub fn open_at(&mut self, bookmark: &Bookmark) {
         self.changes = Changes::default();
         self.mark_new_questions(bookmark);
-        for (question, choice) in &bookmark.answers {
-            if let Some(review) = &mut self.review {
-                if review.restore(question, choice).is_none() && review.was_replaced() {
-                    self.changes.retired.push((question.clone(), choice.clone()));
-                }
-            } else if self.restore_answer(question, choice).is_none() {
-                self.changes.retired.push((question.clone(), choice.clone()));
-            }
-        }
+        self.restore_answers(bookmark);
         self.turn_to(self.lesson().part_named(&bookmark.part).unwrap_or(1));
         self.changes.opened_at = self.number();
         self.open_named_screen(&bookmark.part);
         if bookmark.part == FIX_IT {
             self.turn_to_fix();
+        }
+    }
+
+    /// Restores the bookmark's answers, and stays at the open part.
+    pub fn restore_answers(&mut self, bookmark: &Bookmark) {
+        for answer @ (question, choice) in &bookmark.answers {
+            let is_gone = match &mut self.review {
+                Some(review) => review.restore(question, choice).is_none() && review.was_replaced(),
+                None => self.restore_answer(question, choice).is_none(),
+            };
+            if is_gone && !self.changes.retired.contains(answer) {
+                self.changes.retired.push(answer.clone());
+            }
         }
     }
 

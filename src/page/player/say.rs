@@ -124,7 +124,7 @@ pub(crate) fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
             "页面的其余部分加载失败。请检查网络。",
         ).say(lang).to_owned(),
         Notice::NoChance => NO_CHANCE.say(lang).to_owned(),
-        Notice::StorageDenied => STORAGE_DENIED.say(lang).to_owned(),
+        Notice::Deleted(what, _) => fill(Text::new("Deleted – {}", "已删除 · {}").say(lang), &[what.say(lang)]),
         Notice::StorageCorrupt(why) => fill(STORAGE_CORRUPT.say(lang), &[&unreadable(lang, why)]),
         Notice::Link(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[LINK_BAD.say(lang), why]),
         Notice::Linked(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[OPENED.say(lang), why]),
@@ -226,10 +226,6 @@ const SELECT_FIRST: Text = Text::new(
 const NO_LAB: Text = Text::new(
     "The program for this could not be loaded, or ran out of memory. Check the connection and press the button again, or narrow the search. Your run is not affected.",
     "负责计算的程序未能加载，或者内存不足。请检查网络连接后再按一次按钮，或缩小搜索范围。你的运行不受影响。",
-);
-const STORAGE_DENIED: Text = Text::new(
-    "This browser does not let the page store anything, so a reload starts over. Copy the script to keep a run.",
-    "浏览器不允许保存数据，刷新后将从头开始。要保留运行，请复制脚本。",
 );
 const STORAGE_CORRUPT: Text = Text::new(
     "The data from your last visit could not be read. {}The page starts over. The old data is set aside, not deleted.",

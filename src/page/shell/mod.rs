@@ -8,6 +8,7 @@ pub(crate) mod keys;
 pub(crate) mod layer;
 pub(crate) mod opening;
 pub(crate) mod place;
+pub(crate) mod progress;
 pub(crate) mod route;
 pub mod saved;
 pub mod scripts;

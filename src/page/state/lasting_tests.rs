@@ -91,9 +91,9 @@ fn a_notice_about_a_run_goes_with_it() {
     page.act(Act::Follow("run-nonsense".into()));
     page.show_run(0);
     assert!(matches!(page.notice, Some(Notice::Link(_))), "it is about no run");
-    page.act(Act::Notice(Some(Notice::StorageDenied)));
+    page.act(Act::Notice(Some(Notice::RunsSetAside)));
     page.show_run(0);
-    assert_eq!(page.notice, Some(Notice::StorageDenied));
+    assert_eq!(page.notice, Some(Notice::RunsSetAside));
 }
 
 #[test]

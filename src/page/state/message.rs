@@ -100,7 +100,12 @@ impl State {
     pub(crate) fn update(&mut self, message: Message) {
         let before = (self.route(), self.slide_position);
         let (step, was_playing) = (self.run().look().position(), self.playing);
+        let change = self.before_change(&message);
+        let answers = self.open_answers();
         self.take(message);
+        if let Some(before) = change {
+            self.note_change(before);
+        }
         // A menu is about one moment of the run.
         if step != self.run().look().position() || self.playing && !was_playing {
             self.selected = None;
@@ -110,6 +115,9 @@ impl State {
             self.drop_stale_countdown();
         }
         self.settle();
+        if let Some(before) = answers {
+            self.note_answers(&before);
+        }
     }
 
     fn take(&mut self, message: Message) {

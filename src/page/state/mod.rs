@@ -37,6 +37,7 @@ use crate::page::questions::weak_spots::WeakSpots;
 use crate::page::questions::why::OpenWhy;
 use crate::page::shell::opening;
 use crate::page::shell::place::{Place, PlaceState, Screen};
+use crate::page::shell::progress::Progress;
 use crate::page::shell::saved::Preferences;
 use message::Message;
 use next::PressedBy;
@@ -129,6 +130,7 @@ pub struct State {
     pub plan: Plan,
     pub(crate) slide_position: SlidePosition,
     pub(crate) teach: Teach,
+    pub(crate) progress: Progress,
 }
 
 impl State {
@@ -191,6 +193,7 @@ impl State {
             plan: Plan::default(),
             slide_position: SlidePosition::Lesson,
             teach: Teach::default(),
+            progress: Progress::default(),
         }
     }
 
@@ -201,7 +204,7 @@ impl State {
     /// Returns a snapshot that compares equal as long as there is nothing new to save.
     pub fn kept_parts(&self) -> impl PartialEq + 'static {
         let course = (self.plan.clone(), self.teach.kept());
-        let learnt = (self.learn.clone(), self.drafts.progress.clone());
+        let learnt = (self.learn.clone(), self.drafts.progress.clone(), self.progress.bin.clone());
         let progress = (self.done.clone(), learnt, course, Preferences::of(self));
         let workspace = (
             self.screen,
@@ -340,6 +343,7 @@ impl State {
             Act::PlayAgain => self.play_again(),
             Act::Lab(act) => self.in_the_lab(act),
             Act::Challenge(lesson) => self.set_challenge(lesson),
+            Act::Undelete(at) => self.undelete(at),
             Act::Notice(notice) => self.notice = notice,
         }
     }

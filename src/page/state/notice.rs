@@ -6,6 +6,7 @@ use faultline_kernel::Refusal;
 use faultline_protocols::settings::SettingError;
 use serde::{Deserialize, Serialize};
 
+use crate::page::shell::progress::bin::Deleted;
 use crate::page::widgets::files::UnreadFile;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,8 +35,8 @@ pub enum Notice {
     NoLessons,
     /// A suggested task is not possible in this run.
     NoChance,
-    /// The browser denies storage.
-    StorageDenied,
+    /// Something went into the bin, at this time.
+    Deleted(Deleted, u64),
     /// The saved session could not be read.
     StorageCorrupt(Unreadable),
     /// Parts of the saved session could not be read. The script of the run `in_editor` has become the draft.
@@ -123,7 +124,7 @@ impl Notice {
     pub fn is_answer(&self) -> bool {
         let refused = matches!(self, Notice::Refused(_) | Notice::Ended(_) | Notice::Setting(_));
         refused
-            || *self == Notice::Asking
+            || matches!(self, Notice::Asking | Notice::Deleted(..))
             || matches!(
                 self,
                 Notice::SelectFirst | Notice::NoChance | Notice::Plain(_) | Notice::Unread(_)

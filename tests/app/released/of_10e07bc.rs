@@ -135,8 +135,8 @@ fn progress_own_lessons_and_results_come_with_a_warning_and_a_file() {
     const WARNING: &str = "Safari deletes this after seven days without a visit";
     let at = |session: &str, place: &str| followed(opened(session), place);
     assert_shows(&at("course-followed-with-score", "learn"), &[WARNING, "Save progress"]);
-    assert_shows(&at("own-lesson-with-fix-it", "teach"), &[WARNING, "Save as a file"]);
-    assert_shows(&at("class-results-with-exercises", "teach"), &[WARNING, "Save as CSV"]);
+    assert_shows(&at("own-lesson-with-fix-it", "teach"), &[WARNING, "Save progress"]);
+    assert_shows(&at("class-results-with-exercises", "teach"), &[WARNING, "Save progress"]);
     for place in ["learn", "teach"] {
         assert!(!html(&followed(fresh(), place)).contains(WARNING), "{place} has nothing to lose");
     }

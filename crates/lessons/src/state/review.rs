@@ -84,7 +84,7 @@ impl Review {
     pub(crate) fn restore(&mut self, name: &str, value: &str) -> Option<()> {
         match name.strip_suffix(self.edition())? {
             "line" => self.mark(marks::read(&self.listings, self.id, value)?),
-            "hints" => self.hints = value.parse().ok()?,
+            "hints" => self.hints = self.hints.max(value.parse().ok()?),
             "broken" => self.has_broken = true,
             _ => return None,
         }

@@ -64,6 +64,25 @@ impl State {
             .collect()
     }
 
+    /// Lists the typed and the spare texts.
+    pub(crate) fn texts(&self) -> Vec<(Editor, String)> {
+        let typed = [Editor::Script, Editor::Python, Editor::Sql].into_iter();
+        let typed = typed.filter_map(|editor| Some((editor, self.typed_in(editor)?.to_owned())));
+        let spare = self.spare.iter().filter_map(|(dialog, text)| {
+            Some((Editor::ALL.into_iter().find(|editor| editor.dialog() == *dialog)?, text.clone()))
+        });
+        typed.chain(spare).collect()
+    }
+
+    /// Adds a text from a file: to its editor if that is untouched, or else to the spare texts.
+    pub(crate) fn add_text(&mut self, editor: Editor, text: String) {
+        if self.typed_in(editor).is_none() && self.editors.copies[editor as usize].is_none() {
+            self.swap_text(editor.dialog(), text);
+        } else if !self.texts().iter().any(|known| (known.0, &known.1) == (editor, &text)) {
+            self.spare.push((editor.dialog(), text));
+        }
+    }
+
     /// Swaps a spare text with the one in its editor.
     pub(crate) fn take_spare(&mut self, nth: usize) {
         if let Some((editor, text)) = self.spare.get(nth).cloned() {

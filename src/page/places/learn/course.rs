@@ -1,6 +1,10 @@
 //! A course that a learner takes alone: where it resumes, and the score.
 
+use faultline_lessons::plan::Plan;
+use faultline_lessons::reading_paths::ReadingPath;
+
 use crate::page::shell::place::Place;
+use crate::page::shell::progress::bin::Deleted;
 use crate::page::shell::route::Route;
 use crate::page::state::{DisplayMode, State};
 
@@ -70,11 +74,28 @@ impl State {
     /// Forgets the stops, answers and scores of the course's lessons, and opens the first.
     pub(super) fn restart_course(&mut self) {
         let Some(&first) = self.plan.lessons.first() else { return };
-        self.open_lesson(first);
-        let is_other = |id: &str| !self.plan.lessons.contains(&id);
-        self.learn.stops.0.retain(|stop| is_other(&stop.id));
-        self.learn.answers.retain(|(id, _)| is_other(id));
-        self.learn.scores.retain(|(id, ..)| is_other(id));
+        self.keep_open_answers();
+        self.delete(Deleted::CourseAnswers(self.course_title()), &|state| {
+            state.open_lesson(first);
+            let is_other = |id: &str| !state.plan.lessons.contains(&id);
+            state.learn.stops.0.retain(|stop| is_other(&stop.id));
+            state.learn.answers.retain(|(id, _)| is_other(id));
+            state.learn.scores.retain(|(id, ..)| is_other(id));
+        });
+    }
+
+    pub(super) fn leave_course(&mut self) {
+        let what = Deleted::FollowedCourse(self.course_title());
+        self.delete(what, &|state| state.plan = Plan::default());
+    }
+
+    /// Returns the title of the followed course or reading path, which may be empty.
+    pub(super) fn course_title(&self) -> String {
+        match self.plan.title.trim() {
+            "" => ReadingPath::of(&self.plan).map_or("", |path| path.title.say(self.lang)),
+            own => own,
+        }
+        .into()
     }
 
     /// Returns whether the open lesson belongs to the course that the learner follows.

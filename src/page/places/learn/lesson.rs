@@ -239,24 +239,10 @@ impl State {
         self.fit = !self.needs_messages_drawn();
     }
 
-    /// Stores the answers of a lesson in Learn before it closes, for Back and Continue.
-    fn keep_answers(&mut self, at: usize) {
-        if self.screen.place != Place::Learn {
-            return;
-        }
-        let Some(lesson_state) = self.runs[at].lesson_state() else { return };
-        let (id, bookmark) = (lesson_state.lesson().id, lesson_state.bookmark());
-        if !bookmark.answers.is_empty() {
-            self.learn.answers.retain(|(older, _)| older != id);
-            self.learn.answers.push((id.into(), bookmark));
-        }
-    }
-
     /// Calls `take` with the shown lesson and the bookmark that Learn has stored for it, if any.
     fn recall_answers(&mut self, id: &str, take: fn(&mut LessonState, &Bookmark)) {
-        let kept = self.learn.answers.iter().find(|(lesson, _)| lesson == id);
         if self.screen.place == Place::Learn
-            && let Some((_, bookmark)) = kept
+            && let Some(bookmark) = self.learn.answers_in(id)
         {
             self.runs[self.at].teach(|lesson_state| take(lesson_state, bookmark));
         }
@@ -297,7 +283,7 @@ impl State {
         }
         match self.listed_lesson(id) {
             Some((at, _)) => {
-                self.keep_answers(at);
+                self.keep_open_answers();
                 // Keep the runs that the learner made in the replaced lesson, as runs of the Playground.
                 let own = self.runs[at].teach_aside(LessonState::take_own_runs).unwrap_or_default();
                 self.replace_run(at, run);

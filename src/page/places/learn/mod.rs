@@ -1,5 +1,6 @@
 //! Learn: the map, and the lessons.
 
+pub(crate) mod answers;
 mod challenge;
 pub(crate) mod course;
 pub(crate) mod film;
@@ -12,7 +13,6 @@ pub(crate) mod lesson;
 #[cfg(test)]
 mod move_tests;
 pub(crate) mod plain;
-pub(crate) mod progress_file;
 #[cfg(test)]
 mod recipe_tests;
 pub(crate) mod repair;
@@ -39,7 +39,7 @@ use repair::Repairs;
 pub(crate) struct Learn {
     pub(crate) map: Map,
     pub(crate) stops: stops::Stops,
-    /// The answers given in closed lessons, by lesson id.
+    /// The answers given, by lesson id.
     pub(crate) answers: Vec<(String, Bookmark)>,
     pub(crate) scores: Vec<course::Score>,
     pub(crate) fixes: fix::AttemptsByLesson,
@@ -49,14 +49,14 @@ pub(crate) struct Learn {
     pub(crate) repairs: Repairs,
     /// The level that the home shows in place of the map.
     pub(crate) level: Option<&'static Level>,
-    /// The result of opening a progress file, until the map is left.
-    opened: Option<Result<progress_file::Added, progress_file::FileError>>,
+    /// The stop that the screen showed after the last message.
+    shown_stop: Option<stops::Stop>,
 }
 
 /// The map as the learner has left it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Map {
-    query: String,
+    pub(crate) query: String,
     /// The ids of the expanded chapters and appendices.
     unfolded: Vec<String>,
 }
@@ -87,13 +87,13 @@ impl State {
         match message {
             LearnMessage::Find(query) => {
                 map.query = query;
-                self.learn.opened = None;
+                self.progress.opened = None;
             }
             LearnMessage::Unfold(id, is_open) => {
                 map.unfolded.retain(|unfolded| unfolded != id);
                 map.unfolded.extend(is_open.then(|| id.to_owned()));
             }
-            LearnMessage::LeaveCourse => self.plan.lessons.clear(),
+            LearnMessage::LeaveCourse => self.leave_course(),
             LearnMessage::RestartCourse => self.restart_course(),
             LearnMessage::OpenProgress(text) => self.open_progress(text),
             LearnMessage::Grip(grip) => self.grip(grip),

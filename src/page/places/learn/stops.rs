@@ -7,14 +7,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::page::shell::opening::FIRST_LESSON;
 use crate::page::shell::place::{Place, Screen};
+use crate::page::shell::progress::Item;
 use crate::page::shell::route::Route;
 use crate::page::state::{Act, State};
 
 /// The part at which a learner left a lesson. It is stored as its route.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub(super) struct Stop {
-    pub(super) id: String,
+pub(crate) struct Stop {
+    pub(crate) id: String,
     /// The part's name. Empty after the lesson's end, so that the lesson reopens at its cover.
     pub(super) part: String,
 }
@@ -27,6 +28,14 @@ impl Stop {
     /// Returns the number of the part, if this release has it.
     pub(super) fn number(&self) -> Option<usize> {
         faultline_lessons::find(&self.id)?.part_named(&self.part)
+    }
+
+    /// Moves on to `other`, if that is further.
+    pub(crate) fn absorb(&mut self, other: &Stop) {
+        let reach = |stop: &Stop| (stop.part.is_empty(), stop.number());
+        if reach(other) > reach(self) {
+            self.clone_from(other);
+        }
     }
 }
 
@@ -49,14 +58,14 @@ impl TryFrom<String> for Stop {
 
 /// One stop for each lesson that was begun, the latest last.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Stops(pub(super) Vec<Stop>);
+pub(crate) struct Stops(pub(crate) Vec<Stop>);
 
 impl Stops {
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(super) fn note(&mut self, stop: Stop) {
+    pub(crate) fn note(&mut self, stop: Stop) {
         self.0.retain(|older| older.id != stop.id);
         self.0.push(stop);
     }
@@ -64,24 +73,6 @@ impl Stops {
     /// Finds the stop in a lesson that was left before its end.
     pub(super) fn within(&self, id: &str) -> Option<&Stop> {
         self.0.iter().find(|stop| stop.id == id && !stop.part.is_empty())
-    }
-
-    /// Adds the stops of another browser. For a lesson begun in both browsers, keeps the further stop.
-    pub(super) fn add(&mut self, theirs: Stops) {
-        let reach = |stop: &Stop| (stop.part.is_empty(), stop.number());
-        for stop in theirs.0 {
-            let further = self.0.iter().find(|own| own.id == stop.id && reach(own) > reach(&stop));
-            self.note(further.cloned().unwrap_or(stop));
-        }
-    }
-
-    /// Adds the stops that other tabs have made since `base`. This tab's new ones stay the latest.
-    pub(crate) fn merge(&mut self, base: &Stops, theirs: &Stops) {
-        for stop in [&theirs.0[..], &self.0].concat() {
-            if !base.0.contains(&stop) {
-                self.note(stop);
-            }
-        }
     }
 }
 
@@ -94,25 +85,38 @@ impl State {
         self.listed_lesson(id).is_some_and(|(_, open)| open == id)
     }
 
-    /// Records the part that Learn shows. Viewing a cover does not count as beginning the lesson.
+    /// Returns the stop at the part that Learn shows. Viewing a cover does not count as beginning the lesson.
+    fn stop_on_screen(&self) -> Option<Stop> {
+        let Route::Lesson { place: Place::Learn, id, part } = self.route() else { return None };
+        let is_over = self.run().lesson_state()?.ends() && self.has_done(&id);
+        (!part.is_empty()).then(|| Stop { id, part: if is_over { String::new() } else { part } })
+    }
+
+    /// Records the part that the learner has just come to.
     pub(in crate::page) fn note_stop(&mut self) {
         let Screen { place, is_home } = self.screen;
-        if !is_home || place != Place::Learn {
-            self.learn.opened = None;
+        if !is_home || !matches!(place, Place::Learn | Place::Teach) {
+            self.progress.opened = None;
         }
-        let Route::Lesson { place: Place::Learn, id, part } = self.route() else { return };
-        let ends = self.run().lesson_state().is_some_and(|lesson_state| lesson_state.ends());
-        if ends {
+        let stop = self.stop_on_screen();
+        let has_moved = std::mem::replace(&mut self.learn.shown_stop, stop.clone()) != stop;
+        let Some(stop) = stop.filter(|_| has_moved) else { return };
+        if self.run().lesson_state().is_some_and(|lesson_state| lesson_state.ends()) {
             // Clear the finder, whose results would hide the map with the new tick.
             self.learn.map.query.clear();
         }
-        if !part.is_empty() {
-            let part = if ends && self.has_done(&id) { String::new() } else { part };
-            if part.is_empty() {
-                self.note_score(&id);
-            }
-            self.learn.stops.note(Stop { id, part });
+        if stop.part.is_empty() {
+            self.note_score(&stop.id);
         }
+        self.learn.stops.note(stop);
+    }
+
+    /// Keeps a restored screen from counting as a move, unless its lesson has never had a stop.
+    pub(crate) fn resume_stops(&mut self) {
+        self.learn.shown_stop = self.stop_on_screen().filter(|stop| {
+            self.learn.stops.0.iter().any(|known| known.id == stop.id)
+                || self.progress.history.has_deleted(&Item::Stop(stop.clone()))
+        });
     }
 
     /// Chooses the lesson after this one: in the trainer's course, or else on the map.

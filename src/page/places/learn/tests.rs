@@ -5,13 +5,13 @@ use rand::RngExt;
 use rand_pcg::Pcg32;
 
 use super::LearnMessage;
-use super::progress_file::{Added, FileError};
 use super::stops::Stop;
 use crate::encoding::decode;
 use crate::page::shell::opening::FIRST_LESSON;
 use crate::page::shell::place::Place;
+use crate::page::shell::progress::file::{Added, FileError};
 use crate::page::shell::route::Route;
-use crate::page::shell::saved;
+use crate::page::shell::saved::{self, testing::Browser};
 use crate::page::state::message::Message;
 use crate::page::state::{Act, CourseAct, PlayAct, State};
 
@@ -40,7 +40,7 @@ fn continues(state: &State) -> Option<Route> {
 
 fn open(state: &mut State, file: impl Into<Vec<u8>>) -> Result<Added, FileError> {
     state.update(Message::Learn(LearnMessage::OpenProgress(decode(&file.into()))));
-    state.learn.opened.unwrap()
+    state.progress.opened.unwrap()
 }
 
 #[test]
@@ -156,13 +156,16 @@ fn continue_leads_to_the_part_that_was_left_and_after_the_end_to_the_next_lesson
 
 #[test]
 fn a_reload_keeps_the_map_and_the_stops_of_every_tab() {
-    let (mut one, mut other, base) = (newcomer(), newcomer(), saved::save(&newcomer()));
+    let browser = Browser::default();
+    let (mut one, mut other) = (browser.open(), browser.open());
     stop_at(&mut other, "double-spend", 3);
+    other.save();
+    one.follow();
     stop_at(&mut one, "shipped-twice", 2);
     one.update(Message::Learn(LearnMessage::Unfold("locks", true)));
     one.update(Message::Learn(LearnMessage::Find("掉单".into())));
-    let shared = saved::merge(&base, &saved::save(&other), &saved::save(&one));
-    let reloaded = saved::restore(&shared, newcomer()).unwrap();
+    one.save();
+    let reloaded = browser.open();
     assert_eq!(reloaded.learn.map, one.learn.map);
     assert_eq!(continues(&reloaded), Some(part("shipped-twice", 2)));
     assert_eq!(reloaded.way_into("double-spend"), part("double-spend", 3));
@@ -177,8 +180,8 @@ fn a_file_adds_to_what_is_there_and_never_sets_a_lesson_back() {
     home.done = vec!["the-stampede".into()];
     stop_at(&mut home, "double-spend", 3);
     assert_eq!(
-        open(&mut home, office.progress_file()),
-        Ok(Added { done: 1, begun: 1, unknown: 1, ..Added::default() })
+        open(&mut home, office.progress_file(Vec::new())).unwrap().say(Lang::En),
+        "New from the file – lessons done: 1; lessons begun: 1; lessons that this page does not have: 1."
     );
     assert_eq!(home.done, ["the-stampede", "the-herd", "of-a-later-release"]);
     assert_eq!(continues(&home), Some(part("shipped-twice", 2)));
@@ -197,7 +200,7 @@ fn a_wrong_file_is_named_and_changes_nothing() {
         (r#"{"version":7}"#, FileError::NoProgress),
         (&FILE[..60], FileError::Damaged),
         (&FILE.replace("learn/the-herd", "playground"), FileError::Damaged),
-        (r#"{"format":"faultline-progress","version":2}"#, FileError::Newer),
+        (r#"{"format":"faultline-progress","version":3}"#, FileError::Newer),
     ] {
         assert_eq!(open(&mut state, file), Err(error));
         assert!(state.done.is_empty() && state.learn.stops.is_empty());
@@ -235,7 +238,7 @@ fn any_progress_survives_any_encoding_and_a_damaged_file_takes_none_away() {
             }
         }
         let mark = if seed % 3 > 0 || rng.random() { "\u{feff}" } else { "" };
-        let text = mark.to_owned() + &from.progress_file().replace(',', ",\r\n");
+        let text = mark.to_owned() + &from.progress_file(Vec::new()).replace(',', ",\r\n");
         let mut file: Vec<u8> = match seed % 3 {
             0 => text.into_bytes(),
             1 => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
@@ -243,12 +246,12 @@ fn any_progress_survives_any_encoding_and_a_damaged_file_takes_none_away() {
         };
         open(&mut to, file.clone()).unwrap();
         assert_eq!(open(&mut to, file.clone()), Ok(Added::default()), "seed {seed}");
-        assert_eq!(to.progress_file(), from.progress_file(), "seed {seed}");
+        assert_eq!((&to.done, &to.learn.stops), (&from.done, &from.learn.stops), "seed {seed}");
 
         let at = rng.random_range(0..file.len());
         file[at] = rng.random();
         if open(&mut to, file).is_err() {
-            assert_eq!(to.progress_file(), from.progress_file(), "seed {seed}");
+            assert_eq!((&to.done, &to.learn.stops), (&from.done, &from.learn.stops), "seed {seed}");
         }
         assert!(to.done.starts_with(&from.done), "seed {seed}");
     }

@@ -14,9 +14,10 @@ use super::Teach;
 use super::homework::{HomeworkMessage, has_code};
 use super::results::{ROWS_PER_SLIDE, hardest_first};
 use super::turning::{Item, SlidePosition};
-use crate::page::places::learn::progress_file::is_progress;
 use crate::page::player::say;
 use crate::page::shell::place::Place;
+use crate::page::shell::progress::bin::Deleted;
+use crate::page::shell::progress::file::is_progress;
 use crate::page::shell::route::Route;
 use crate::page::shell::scripts;
 use crate::page::state::notice::Notice;
@@ -118,7 +119,10 @@ impl State {
                 self.in_homework(HomeworkMessage::Collect(String::new(), text));
             }
             CourseAct::Keep(text) => self.keep(text),
-            CourseAct::Remove(id) => self.replace_lesson(id, None),
+            CourseAct::Remove(id) => {
+                let title = faultline_lessons::find(id).map_or("", |it| it.title(self.lang));
+                self.delete(Deleted::Lesson(title.into()), &|state| state.replace_lesson(id, None));
+            }
             CourseAct::Edit(id) => {
                 let text = faultline_lessons::find(id).map(|it| it.source.to_string());
                 self.swap_text(Dialog::Script, text.unwrap_or_default());
@@ -129,10 +133,10 @@ impl State {
                 self.plan = plan;
             }
             CourseAct::Present => self.present(self.plan.clone()),
-            CourseAct::ForgetResults => {
-                self.teach.results.clear();
-                self.begin_class();
-            }
+            CourseAct::ForgetResults => self.delete(Deleted::Results, &|state| {
+                state.teach.results.clear();
+                state.begin_class();
+            }),
         }
     }
 

@@ -20,6 +20,7 @@ use faultline_lessons::Responses;
 use faultline_lessons::exercise::ExerciseKind;
 use faultline_lessons::plan::Plan;
 
+use crate::page::shell::progress::bin::Deleted;
 use crate::page::shell::route::Route;
 use crate::page::state::{Dialog, State};
 use results::{Cohort, Tally};
@@ -113,6 +114,10 @@ impl State {
     #[inline(never)]
     pub(crate) fn in_teach(&mut self, message: TeachMessage) {
         match message {
+            TeachMessage::Plan(plan) if plan.lessons.is_empty() => {
+                let what = Deleted::PlannedCourse(self.teach.planned.title.clone());
+                self.delete(what, &|state| state.teach.planned = Plan::default());
+            }
             TeachMessage::Plan(plan) => {
                 self.teach.planned =
                     Plan { title: std::mem::take(&mut self.teach.planned.title), ..plan };

@@ -78,6 +78,11 @@ impl Tally {
         self.cohort == other.cohort && self.question == other.question
     }
 
+    /// Returns a text that is equal for tallies that [count the same](Self::counts_the_same).
+    pub(crate) fn key(&self) -> String {
+        faultline_lab::json::write(&(&self.cohort, &self.question))
+    }
+
     pub(super) fn voters(&self) -> u64 {
         self.votes.iter().map(|it| u64::from(*it)).sum()
     }

@@ -177,12 +177,17 @@ fn another_day_or_presenting_again_begins_a_class_and_a_reload_does_not() {
 
 #[test]
 fn a_tab_that_was_left_open_deletes_no_class_of_another_tab() {
-    let before = saved::save(&with_own_lesson());
-    let (mut left_open, mut other) = (reopened(&before), reopened(&before));
-    count_hands(&mut other, "2026-03-30", 12);
-    count_hands(&mut left_open, "2026-03-31", 7);
-    let both = saved::merge(&before, &saved::save(&other), &saved::save(&left_open));
-    assert_eq!(votes_by_class(&reopened(&both)), [(1, "2026-03-31", 7), (1, "2026-03-30", 12)]);
+    let browser = saved::testing::Browser::default();
+    let mut first = browser.open();
+    *first = with_own_lesson();
+    first.save();
+    let (mut left_open, mut other) = (browser.open(), browser.open());
+    for (tab, day, hands) in [(&mut other, "2026-03-30", 12), (&mut left_open, "2026-03-31", 7)] {
+        tab.guise = DisplayMode::Presented;
+        count_hands(tab, day, hands);
+        tab.save();
+    }
+    assert_eq!(votes_by_class(&browser.open()), [(1, "2026-03-31", 7), (1, "2026-03-30", 12)]);
 }
 
 fn two_hours() -> Plan {
@@ -235,13 +240,11 @@ fn the_link_of_a_course_opens_in_learn_and_spares_the_planned_one() {
 
 #[test]
 fn a_tab_that_was_left_open_deletes_no_course_of_another_tab() {
-    let before = saved::save(&State::new(Lang::En, true));
-    let mut other = reopened(&before);
-    other.update(Message::Teach(TeachMessage::Plan(two_hours())));
-    for base in ["", &before] {
-        let both = saved::merge(base, &saved::save(&other), &before);
-        assert_eq!(reopened(&both).teach.planned, two_hours());
-    }
+    let browser = saved::testing::Browser::default();
+    let mut left_open = browser.open();
+    browser.open().does_all([Message::Teach(TeachMessage::Plan(two_hours()))]);
+    left_open.go("teach");
+    assert_eq!(browser.open().teach.planned, two_hours());
 }
 
 #[test]

@@ -28,7 +28,9 @@ use crate::page::places::teach::results::{Cohort, Tally};
 use crate::page::places::teach::turning::SlidePosition;
 use crate::page::player::inspect::InspectTab;
 use crate::page::player::pace::Speed;
-use crate::page::shell::place::Screen;
+use crate::page::shell::place::{Editor, Screen};
+use crate::page::shell::progress::bin::Deletion;
+use crate::page::shell::progress::history::Stamps;
 use crate::page::state::notice::{Part, Unreadable};
 use crate::page::state::{State, Theme};
 
@@ -64,7 +66,7 @@ pub(super) enum Record {
     OtherSide(usize, SavedTimeline),
 }
 
-/// A student's homework, levels and drafts, and a trainer's titles and hand-ins.
+/// A student's homework, levels and drafts, a trainer's titles and hand-ins, and the bookkeeping of all progress.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Coursework {
@@ -75,6 +77,10 @@ pub(super) struct Coursework {
     pub drafts: DraftProgress,
     pub titles: Titles,
     pub marking: Marking,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub bin: Vec<Deletion>,
+    #[serde(skip_serializing_if = "Stamps::is_empty")]
+    pub stamps: Stamps,
 }
 
 impl Coursework {
@@ -84,17 +90,8 @@ impl Coursework {
             && self.drafts.is_empty()
             && self.titles.is_empty()
             && self.marking.is_empty()
-    }
-
-    /// Adds what another tab has done since `base`.
-    pub(super) fn merge(&mut self, base: &Coursework, theirs: &Coursework) {
-        self.homework.merge(&base.homework, &theirs.homework);
-        self.repairs.merge(&base.repairs, &theirs.repairs);
-        self.drafts.merge(&base.drafts, &theirs.drafts);
-        self.marking.merge(&base.marking, &theirs.marking);
-        if self.titles == base.titles {
-            self.titles.clone_from(&theirs.titles);
-        }
+            && self.bin.is_empty()
+            && self.stamps.is_empty()
     }
 }
 
@@ -105,6 +102,16 @@ impl Record {
             *at = place;
         }
         self
+    }
+
+    /// Returns the text of an editor that this record holds.
+    pub(super) fn text(&self) -> Option<(Editor, String)> {
+        match self {
+            Record::Draft(text) => Some((Editor::Script, text.clone())),
+            Record::Code(text) => Some((Editor::Python, text.clone())),
+            Record::Sql(text) => Some((Editor::Sql, text.clone())),
+            _ => None,
+        }
     }
 
     pub(super) fn part(&self) -> Part {

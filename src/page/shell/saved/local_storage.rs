@@ -1,18 +1,20 @@
 //! Saves the session in the browser's storage and restores it.
 
 use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 
 use faultline_engine::link::{PREFIX, unpack};
 use faultline_engine::words::Lang;
 use faultline_lessons::plan::Plan;
 use faultline_protocols::program;
 use gloo::events::EventListener;
-use gloo::timers::callback::Timeout;
+use gloo::timers::callback::{Interval, Timeout};
 use web_sys::{Event, Storage};
 use yew::prelude::*;
 
 use crate::page::questions::picture_link::split_address;
 use crate::page::shell::route::Route;
+use crate::page::shell::saved::tab::{Store, Tab};
 use crate::page::shell::saved::{self, Suspects};
 use crate::page::shell::view::history;
 use crate::page::state::message::Message;
@@ -21,8 +23,6 @@ use crate::page::state::{Act, DisplayMode, State};
 use crate::page::widgets::browser;
 use crate::page::widgets::busy::{Activity, Busy};
 
-/// The storage key of the session. Each tab has its own session; a new tab starts from the last session saved.
-const PLACE: &str = "faultline";
 /// The storage key for a session that could not be fully restored.
 const ASIDE: &str = "faultline-unreadable";
 /// The storage key for a link that made the page fail to start.
@@ -34,10 +34,12 @@ const OPENING: &str = "faultline-opening";
 const SECOND_TRY: &str = " second try";
 /// The delay between a change and saving it, so that many steps cause only one write.
 const AFTER_MS: u32 = 700;
+/// The time between attempts while saving fails.
+const RETRY_MS: u32 = 5_000;
 
 /// Returns the initial state: the last visit's state or a new one, plus the run of a link in the address.
 pub fn opening() -> State {
-    if let Some(failed) = read(own_tab(), OPENING) {
+    if let Some(failed) = own_tab().read(OPENING) {
         return after_failure(&failed);
     }
     // A plain route adds nothing to the session, so it is not recorded as a link.
@@ -86,10 +88,8 @@ fn own_tab() -> Option<Storage> {
 }
 
 fn mark_opening(what: &str) {
-    if let Some(tab) = own_tab() {
-        // If this write fails, a run that crashes the page is opened again on reload.
-        let _ = tab.set_item(OPENING, what);
-    }
+    // If this write fails, a run that crashes the page is opened again on reload.
+    own_tab().write(OPENING, what);
 }
 
 /// Recovers from a failed start. Each further failure drops more: first the link, then the shown
@@ -102,11 +102,11 @@ fn after_failure(failed: &str) -> State {
         "" => {
             mark_opening(SECOND_TRY);
             set_aside(ASIDE, &session);
-            keep_without(Suspects::ShownRun, &session);
+            new_tab().drop_runs(Suspects::ShownRun, &session);
             saved::shown_script(&session, fresh())
         }
         SECOND_TRY => {
-            keep_without(Suspects::AllRuns, &session);
+            new_tab().drop_runs(Suspects::AllRuns, &session);
             None
         }
         link => {
@@ -137,25 +137,35 @@ pub(crate) fn reopening(first: &State) -> State {
 
 /// Records that the page has started successfully, so the next start needs no recovery.
 pub fn opened() {
-    if let Some(tab) = own_tab() {
-        // If storage access is denied, there is nothing to delete.
-        let _ = tab.remove_item(OPENING);
+    own_tab().remove(OPENING);
+}
+
+/// `None` is a storage that the browser denies.
+impl Store for Option<Storage> {
+    fn read(&self, key: &str) -> Option<String> {
+        self.as_ref()?.get_item(key).ok().flatten()
+    }
+
+    fn write(&self, key: &str, text: &str) -> bool {
+        self.as_ref().is_some_and(|storage| storage.set_item(key, text).is_ok())
+    }
+
+    fn remove(&self, key: &str) {
+        self.iter().for_each(|storage| drop(storage.remove_item(key)));
     }
 }
 
-fn read(storage: Option<Storage>, key: &str) -> Option<String> {
-    storage?.get_item(key).ok().flatten()
+fn new_tab() -> Tab<Option<Storage>> {
+    Tab::new(browser::tab_storage(), browser::storage())
 }
 
 fn kept() -> Option<String> {
-    read(browser::tab_storage(), PLACE).or_else(|| read(browser::storage(), PLACE))
+    new_tab().last_session()
 }
 
 /// Stores a backup under `key`. If the storage is full, the backup is lost and only the new session is kept.
 fn set_aside(key: &str, text: &str) {
-    if let Some(storage) = browser::storage() {
-        let _ = storage.set_item(key, text);
-    }
+    browser::storage().write(key, text);
 }
 
 fn fresh() -> State {
@@ -164,26 +174,28 @@ fn fresh() -> State {
 }
 
 fn last_visit() -> State {
-    if browser::storage().is_none() {
-        return State { notice: Some(Notice::StorageDenied), ..fresh() };
-    }
-    let kept = kept();
-    BASE.set(kept.clone().unwrap_or_default());
+    let (mut tab, kept) = (new_tab(), kept());
     HAS_RETURNED.set(kept.is_some());
-    let Some(kept) = kept else { return fresh() };
-    let state = saved::restore(&kept, fresh())
+    let state = kept.map_or_else(fresh, |kept| restored(&kept, &mut tab));
+    TAB.set(Some(tab));
+    state
+}
+
+fn restored(kept: &str, tab: &mut Tab<Option<Storage>>) -> State {
+    let mut state = saved::restore(kept, fresh())
         .unwrap_or_else(|why| State { notice: Some(Notice::StorageCorrupt(why)), ..fresh() });
-    LACKS_PYTHON.set(awaits_python());
+    tab.lacks_language = awaits_python();
     let is_damaged = match state.notice {
         Some(Notice::StorageCorrupt(_) | Notice::Lost { .. }) => true,
         // Without its interpreter, none of a program's steps can be replayed. The session is
         // reopened once the interpreter loads.
-        Some(Notice::Corrected { .. }) => !LACKS_PYTHON.get(),
+        Some(Notice::Corrected { .. }) => !tab.lacks_language,
         _ => false,
     };
     if is_damaged {
-        set_aside(ASIDE, &kept);
+        set_aside(ASIDE, kept);
     }
+    tab.begin(kept, &mut state);
     state
 }
 
@@ -191,32 +203,22 @@ fn last_visit() -> State {
 pub fn forget() {
     if let Some(session) = kept() {
         set_aside(ASIDE, &session);
-        keep_without(Suspects::AllRuns, &session);
+        new_tab().drop_runs(Suspects::AllRuns, &session);
     }
 }
 
-fn keep_without(suspects: Suspects, session: &str) {
-    let rest = saved::without(suspects, session);
-    for storage in [browser::storage(), browser::tab_storage()].into_iter().flatten() {
-        let there = read(Some(storage.clone()), PLACE).unwrap_or_default();
-        // Delete first, so that the suspected runs are gone even if the write fails.
-        let _ = storage.remove_item(PLACE);
-        let _ =
-            rest.as_ref().map(|rest| storage.set_item(PLACE, &saved::merge(session, &there, rest)));
-    }
-}
+/// Runs a function on the state of the page.
+type Page = Rc<dyn Fn(&mut dyn FnMut(&mut State))>;
 
 thread_local! {
     /// Whether saving has stopped.
     static STOPPED: Cell<bool> = const { Cell::new(false) };
     /// Whether the page has opened with a saved session.
     static HAS_RETURNED: Cell<bool> = const { Cell::new(false) };
-    /// The session, if it has changed since it was saved.
-    static CHANGED: RefCell<Option<State>> = const { RefCell::new(None) };
-    /// Whether the session has runs that could not be played without the interpreter.
-    static LACKS_PYTHON: Cell<bool> = const { Cell::new(false) };
-    /// The session as this tab has last read or written it.
-    static BASE: RefCell<String> = const { RefCell::new(String::new()) };
+    /// Whether the session has changed since it was saved.
+    static HAS_CHANGED: Cell<bool> = const { Cell::new(false) };
+    static TAB: RefCell<Option<Tab<Option<Storage>>>> = const { RefCell::new(None) };
+    static PAGE: RefCell<Option<Page>> = const { RefCell::new(None) };
     /// The link that the page was opened with, until the page has started. Meanwhile the link stays
     /// in the address and its run is not saved, so a reload at any moment opens the run exactly
     /// once.
@@ -228,42 +230,47 @@ pub fn stop() {
     STOPPED.set(true);
 }
 
-fn keep(state: &State) -> bool {
-    let write = |storage: Storage| {
-        let (mut session, base) = (saved::save(state), BASE.with_borrow(String::clone));
-        if LACKS_PYTHON.get() {
-            session = saved::with_runs_of(&base, &session);
-        }
-        // A reload uses the tab's own copy. If that copy does not fit, remove it, so that a reload
-        // uses the shared copy.
-        let _ = browser::tab_storage()
-            .map(|tab| tab.set_item(PLACE, &session).or_else(|_| tab.remove_item(PLACE)));
-        let shared = read(Some(storage.clone()), PLACE).unwrap_or_default();
-        let is_kept = storage.set_item(PLACE, &saved::merge(&base, &shared, &session)).is_ok();
-        if is_kept {
-            BASE.set(session);
-        }
-        is_kept
-    };
-    STOPPED.get() || browser::storage().is_some_and(write)
+/// Connects the page that is to be saved, or disconnects it.
+pub(crate) fn attach(page: Option<Page>) {
+    PAGE.set(page);
 }
 
-/// Records a changed state for saving immediately, because the page may be closed before the next render.
-pub fn note(state: &State) {
-    CHANGED.set(Some(state.clone()));
+/// Runs `work` on the tab and its page, unless saving has stopped.
+fn with_page(work: &mut dyn FnMut(&mut Tab<Option<Storage>>, &mut State)) {
+    if let Some(page) = PAGE.with_borrow(Option::clone).filter(|_| !STOPPED.get()) {
+        page(&mut |state| TAB.with_borrow_mut(|tab| work(tab.get_or_insert_with(new_tab), state)));
+    }
+}
+
+/// Records at once that there is something to save, because the page may be closed before the next render.
+pub(crate) fn note_change() {
+    HAS_CHANGED.set(true);
 }
 
 /// Saves the pending change, if any. Returns `false` if saving fails, in which case the next call retries.
 pub(crate) fn keep_changes() -> bool {
-    if BEGUN.with_borrow(Option::is_some) {
+    if BEGUN.with_borrow(Option::is_some) || !HAS_CHANGED.get() {
         return true;
     }
-    let Some(state) = CHANGED.take() else { return true };
-    let kept = keep(&state);
-    if !kept {
-        CHANGED.set(Some(state));
-    }
-    kept
+    with_page(&mut |tab, state| HAS_CHANGED.set(!tab.save(state)));
+    !HAS_CHANGED.get()
+}
+
+pub(crate) fn progress_file() -> String {
+    let mut file = String::new();
+    with_page(&mut |tab, state| file = tab.progress_file(state));
+    file
+}
+
+/// Takes in what another tab has saved, and saves whatever that tab lacks.
+fn follow_other_tabs() {
+    with_page(&mut |tab, state| {
+        tab.follow(state);
+        if state.progress.history.has_unsaved() {
+            note_change();
+        }
+    });
+    keep_changes();
 }
 
 /// Saves when the page is closed or hidden: phones may end a hidden page without notice.
@@ -284,19 +291,25 @@ pub fn keep_when_left() {
     EventListener::new(&document, "visibilitychange", keep_if_hidden).forget();
 }
 
-/// Saves a short time after each change.
+/// Saves a short time after each change, and again and again while that fails. Follows the other tabs.
 #[hook]
-pub fn use_autosave(state: &State, act: &Callback<Act>) {
-    let denied = use_mut_ref(|| false);
-    use_effect_with((state.kept_parts(), state.playing, act.clone()), move |(_, plays, act)| {
-        let (act, busy) = (act.clone(), (!plays).then(|| Busy::with(Activity::Saving)));
+pub fn use_autosave(state: &State) {
+    use_effect_with((state.kept_parts(), state.playing), |(_, plays)| {
+        let busy = (!plays).then(|| Busy::with(Activity::Saving));
         let timer = Timeout::new(AFTER_MS, move || {
-            if !keep_changes() && !denied.replace(true) {
-                act.emit(Act::Notice(Some(Notice::StorageDenied)));
-            }
+            keep_changes();
             drop(busy);
         });
         move || drop(timer)
+    });
+    use_effect_with(state.progress.is_unsaved, |is_unsaved| {
+        let timer = is_unsaved.then(|| Interval::new(RETRY_MS, || _ = keep_changes()));
+        move || drop(timer)
+    });
+    use_effect_with((), |()| {
+        let listener =
+            EventListener::new(&gloo::utils::window(), "storage", |_| follow_other_tabs());
+        move || drop(listener)
     });
 }
 

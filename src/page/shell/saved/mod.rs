@@ -10,6 +10,9 @@ pub mod local_storage;
 mod merge;
 pub mod released;
 mod run;
+pub(crate) mod tab;
+#[cfg(test)]
+pub(crate) mod testing;
 #[cfg(test)]
 mod tests;
 mod titles;
@@ -22,6 +25,7 @@ use faultline_lessons::exercise::Exercise;
 use faultline_lessons::plan::Plan;
 use faultline_protocols::ledger::Law;
 
+use super::place::Editor;
 use super::route::Route;
 use super::scripts;
 use crate::page::places::code::saved::SavedEditors;
@@ -34,14 +38,18 @@ use crate::page::state::notice::{Notice, Part, Unreadable};
 use crate::page::state::{Act, Dialog, State};
 pub(crate) use format::Preferences;
 use format::{Coursework, Record, SavedChallenge, Session, SlidesTurned, Workspace};
-pub(crate) use merge::{merge, with_runs_of};
 use run::{Replayed, SavedRun, restore_other_side, save_other_side};
 pub(crate) use run::{SavedTimeline, restore_timeline, save_timeline};
 
-/// Serialises the session. The parts that are hardest to recreate come first, in case the text is truncated.
+/// Serialises the session.
 pub fn save(state: &State) -> String {
+    session_of(state).write()
+}
+
+/// The parts that are hardest to recreate come first, in case the text is truncated.
+fn session_of(state: &State) -> Session {
     if let Some(at_the_exercise) = state.without_solution() {
-        return save(&at_the_exercise);
+        return session_of(&at_the_exercise);
     }
     let mut records = vec![
         Record::Progress {
@@ -54,6 +62,8 @@ pub fn save(state: &State) -> String {
                 drafts: state.drafts.progress.clone(),
                 titles: titles::Titles::of(state),
                 marking: state.teach.marking.clone(),
+                bin: state.progress.bin.clone(),
+                stamps: state.progress.history.stamps.clone(),
             }),
             planned: Some((state.teach.planned.link(), state.teach.planned.minutes)),
         },
@@ -69,21 +79,14 @@ pub fn save(state: &State) -> String {
     records.extend(
         (!state.teach.results.is_empty()).then(|| Record::Results(state.teach.results.clone())),
     );
-    let own = [
-        (Dialog::Script, &state.draft),
-        (Dialog::Program, &state.code),
-        (Dialog::Sql, &state.editors.sql),
-    ];
-    let own = own.into_iter().filter_map(|(editor, text)| Some((editor, text.as_ref()?)));
-    let texts = own.chain(state.spare.iter().map(|(editor, text)| (*editor, text)));
     // A larger text cannot run and might leave no room for the runs.
-    for (editor, text) in texts.filter(|(_, text)| text.len() <= MOST_BYTES) {
+    for (editor, text) in state.texts().into_iter().filter(|(_, text)| text.len() <= MOST_BYTES) {
         let record = match editor {
-            Dialog::Program => Record::Code,
-            Dialog::Sql => Record::Sql,
-            _ => Record::Draft,
+            Editor::Python => Record::Code,
+            Editor::Sql => Record::Sql,
+            Editor::Script => Record::Draft,
         };
-        records.push(record(text.clone()));
+        records.push(record(text));
     }
     for (at, run) in state.runs.iter().enumerate() {
         records.extend(run.script().map(|own| Record::Script(at, own.source.to_string())));
@@ -93,7 +96,7 @@ pub fn save(state: &State) -> String {
         records.push(Record::Run(at, Box::new(SavedRun::of(run))));
         records.extend(save_other_side(run).map(|side| Record::OtherSide(at, side)));
     }
-    Session { records, lost: Vec::new() }.write()
+    Session { records, lost: Vec::new() }
 }
 
 /// Builds the workspace record. Omits a challenge whose run was closed.
@@ -147,43 +150,14 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
     let mut session = Session::read(text)?;
     session.join_recipe();
     let mut state = State { playing: false, ..fresh };
-    let mut texts = Vec::new();
-    // Restore the user's lessons first, because courses refer to them. A lesson that no longer
-    // parses is offered in the editor.
+    // A lesson that no longer parses is offered in the editor.
+    let unread = restore_progress(&session, &mut state);
+    let texts = unread.into_iter().map(|text| (Editor::Script, text));
+    let texts = texts.chain(session.records.iter().filter_map(Record::text));
+    let mut texts = Vec::from_iter(texts.map(|(editor, text)| (editor.dialog(), text)));
     for record in &session.records {
-        let Record::Lesson(text) = record else { continue };
-        match faultline_lessons::own::adopt(text) {
-            Ok(lesson) => state.keep_own_lesson(lesson),
-            Err(_) => texts.push((Dialog::Script, text.clone())),
-        }
-    }
-    for record in &session.records {
-        match record {
-            Record::Progress { done, plan, planned, stops, coursework } => {
-                let Coursework { homework, repairs, drafts, marking, .. } =
-                    Coursework::clone(coursework);
-                state.learn.homework = homework;
-                state.learn.repairs = repairs;
-                state.drafts.progress = drafts;
-                state.teach.marking = marking;
-                state.learn.stops.clone_from(stops);
-                state.done.clone_from(done);
-                state.plan = Plan::linked(plan).unwrap_or_default();
-                state.teach.planned = match planned {
-                    Some((link, minutes)) => {
-                        paced(Plan::linked(link).unwrap_or_default(), *minutes)
-                    }
-                    None => state.plan.clone(),
-                };
-            }
-            Record::Preferences(preferences) => {
-                preferences.with_inspect_tab().apply(&mut state);
-            }
-            Record::Results(results) => state.teach.results.clone_from(results),
-            Record::Draft(text) => texts.push((Dialog::Script, text.clone())),
-            Record::Sql(text) => texts.push((Dialog::Sql, text.clone())),
-            Record::Code(text) => texts.push((Dialog::Program, text.clone())),
-            _ => {}
+        if let Record::Preferences(preferences) = record {
+            preferences.with_inspect_tab().apply(&mut state);
         }
     }
     let editors = session.workspace().and_then(|workspace| workspace.editors.as_ref());
@@ -214,6 +188,7 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
             coursework.titles.apply(&mut state);
         }
     }
+    state.resume_stops();
     state.act(Act::Select(None));
     if !lost.is_empty() {
         let mut damaged = lost
@@ -227,6 +202,51 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
         state.notice = Some(Notice::Lost { parts: lost, in_editor });
     }
     Ok(state)
+}
+
+/// Restores the progress into a page that has none. Returns the texts of own lessons that do not parse.
+fn restore_progress(session: &Session, state: &mut State) -> Vec<String> {
+    let (mut unread, mut stamps) = (Vec::new(), Default::default());
+    // The user's lessons come first, because courses refer to them.
+    for record in &session.records {
+        let Record::Lesson(text) = record else { continue };
+        match faultline_lessons::own::adopt(text) {
+            Ok(lesson) => state.keep_own_lesson(lesson),
+            Err(_) => unread.push(text.clone()),
+        }
+    }
+    for record in &session.records {
+        match record {
+            Record::Progress { done, plan, planned, stops, coursework } => {
+                let coursework = Coursework::clone(coursework);
+                state.learn.homework = coursework.homework;
+                state.learn.repairs = coursework.repairs;
+                state.drafts.progress = coursework.drafts;
+                state.teach.marking = coursework.marking;
+                state.progress.bin = coursework.bin;
+                stamps = coursework.stamps;
+                state.learn.stops.clone_from(stops);
+                state.done.clone_from(done);
+                state.plan = Plan::linked(plan).unwrap_or_default();
+                state.teach.planned = match planned {
+                    Some((link, minutes)) => {
+                        paced(Plan::linked(link).unwrap_or_default(), *minutes)
+                    }
+                    None => state.plan.clone(),
+                };
+                coursework.titles.apply(state);
+            }
+            Record::Results(results) => state.teach.results.clone_from(results),
+            Record::Workspace(workspace) => {
+                state.learn.answers.clone_from(&workspace.lesson_answers);
+                state.learn.scores.clone_from(&workspace.lesson_scores);
+                state.learn.fixes.clone_from(&workspace.fixes);
+            }
+            _ => {}
+        }
+    }
+    state.begin_history(stamps);
+    unread
 }
 
 /// Returns the runs that can be replayed, each with its saved index, and all parts that are lost.
@@ -301,9 +321,6 @@ fn restore_workspace(saved: &Workspace, runs: &[(usize, Run)], state: &mut State
     });
     state.learn.map = saved.map.clone();
     state.protocol_query.clone_from(&saved.protocol_query);
-    state.learn.answers = saved.lesson_answers.clone();
-    state.learn.scores = saved.lesson_scores.clone();
-    state.learn.fixes = saved.fixes.clone();
     state.recent_runs = saved.recent_runs.iter().copied().filter_map(run).collect();
     state.rush = saved.rush_hour.as_ref().and_then(|rush| rush.restore(run, state.still));
     desks::restore(saved, place, state);

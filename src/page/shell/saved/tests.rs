@@ -6,6 +6,8 @@ use faultline_kernel::{Action, NodeId};
 use faultline_tiers::by_tier;
 use proptest::prelude::*;
 
+use super::tab::{SESSION, Store};
+use super::testing::Browser;
 use super::*;
 use crate::mutated::mutated;
 use crate::page::player::challenge::broken_at_the_end;
@@ -285,79 +287,68 @@ proptest! {
     }
 }
 
-/// A browser's tab: its page, and the session that it had last.
-struct BrowserTab(State, String);
-
-impl BrowserTab {
-    fn open(shared: &str) -> BrowserTab {
-        let fresh = State::new(Lang::En, true);
-        BrowserTab(restore(shared, fresh.clone()).unwrap_or(fresh), shared.to_owned())
-    }
-
-    fn does(&mut self, act: Act, shared: &mut String) {
-        self.0.act(act);
-        let mine = save(&self.0);
-        *shared = merge(&self.1, shared, &mine);
-        self.1 = mine;
-    }
-}
-
 #[test]
 fn no_tab_deletes_what_another_has_saved() {
-    let mut shared = save(&State::new(Lang::En, true));
-    let (mut first, mut second) = (BrowserTab::open(&shared), BrowserTab::open(&shared));
+    let browser = Browser::default();
+    browser.open().save();
+    let (mut first, mut second) = (browser.open(), browser.open());
     let own = "title Mine\nrun lock/none\nat 0s submit order 42\nsay Look.\n";
-    first.does(Act::Open(OpenRun(scripts::open(Lang::En, own).unwrap().0)), &mut shared);
-    first.0.done.push("the-herd".into());
+    first.does(Act::Open(OpenRun(scripts::open(Lang::En, own).unwrap().0)));
+    first.done.push("the-herd".into());
     for text in ["a", "ab", "abc"] {
-        first.does(Act::Code(text.into()), &mut shared);
-        first.does(Act::Step, &mut shared);
-        second.does(Act::Code(text.to_uppercase()), &mut shared);
+        first.does(Act::Code(text.into()));
+        first.does(Act::Step);
+        second.does(Act::Code(text.to_uppercase()));
     }
-    let mut third = BrowserTab::open(&shared);
+    let mut third = browser.open();
     let scripts: Vec<_> =
-        third.0.runs.iter().map(|run| run.script().map(|it| it.source.to_string())).collect();
+        third.runs.iter().map(|run| run.script().map(|it| it.source.to_string())).collect();
     assert_eq!(scripts, [None, Some(own.to_owned())]);
     assert_eq!(
-        (third.0.code.as_deref(), &third.0.done[..]),
+        (third.code.as_deref(), &third.done[..]),
         (Some("ABC"), &["the-herd".to_owned()][..])
     );
-    third.does(Act::TakeSpare(0), &mut shared);
+    third.does(Act::TakeSpare(0));
     assert_eq!(
-        (third.0.code.as_deref(), &third.0.spare[..]),
+        (third.code.as_deref(), &third.spare[..]),
         (Some("abc"), &[(Dialog::Program, "ABC".to_owned())][..])
     );
-    third.does(Act::CloseRun(OpenRun(third.0.runs[1].clone())), &mut shared);
-    assert_eq!(BrowserTab::open(&shared).0.runs.len(), 1, "what a tab closes is closed");
+    let run = third.runs[1].clone();
+    third.does(Act::CloseRun(OpenRun(run)));
+    assert_eq!(browser.open().runs.len(), 1, "what a tab closes is closed");
 }
 
 #[test]
 fn answers_scores_and_fixes_outlive_a_tab_that_never_had_their_lesson() {
-    let mut shared = save(&State::new(Lang::En, true));
-    let (mut first, mut second) = (BrowserTab::open(&shared), BrowserTab::open(&shared));
-    let bookmark = first.0.run().lesson_state().unwrap().bookmark();
-    first.0.learn.answers.push(("the-herd".into(), bookmark));
-    first.0.learn.scores.push(("the-herd".into(), 1, 2));
-    first.does(Act::Follow("learn/double-spend/fix".into()), &mut shared);
-    first.does(Act::Predict(0), &mut shared);
-    second.does(Act::Follow("teach".into()), &mut shared);
-    let kept = BrowserTab::open(&shared).0.learn;
-    assert!(kept.answers == first.0.learn.answers && kept.scores == first.0.learn.scores);
+    let browser = Browser::default();
+    browser.open().save();
+    let (mut first, mut second) = (browser.open(), browser.open());
+    first.go("learn/the-lock-that-expired/lease-check");
+    first.does(Act::Predict(0));
+    first.learn.scores.push(("the-herd".into(), 1, 2));
+    first.does(Act::Follow("learn/double-spend/fix".into()));
+    first.does(Act::Predict(0));
+    second.does(Act::Follow("teach".into()));
+    let kept = browser.open().learn.clone();
     assert!(
-        shared.contains(&faultline_lab::json::write(&first.0.learn.fixes))
-            && !kept.fixes.is_empty()
+        !kept.answers.is_empty()
+            && kept.answers == first.learn.answers
+            && kept.scores == first.learn.scores
     );
-    first.0.learn.scores.clear();
-    first.does(Act::Step, &mut shared);
-    assert_eq!(BrowserTab::open(&shared).0.learn.scores, []);
+    assert!(kept.fixes.picks().eq(first.learn.fixes.picks()) && !kept.fixes.is_empty());
+    first.learn.scores.clear();
+    first.does(Act::Step);
+    assert_eq!(browser.open().learn.scores, []);
 }
 
 #[test]
 fn a_tab_that_has_changed_nothing_leaves_the_shared_session_as_it_is() {
-    let mut page = State::new(Lang::En, true);
-    let idle = save(&page);
-    page.act(Act::Follow("teach".into()));
-    let busy = save(&page);
-    assert_eq!(merge(&idle, &busy, &idle), busy);
-    assert_eq!(merge(&idle, "", &idle), idle);
+    let browser = Browser::default();
+    let (mut idle, mut busy) = (browser.open(), browser.open());
+    idle.save();
+    busy.go("learn/double-spend/fix");
+    let shared = browser.storage.read(SESSION);
+    idle.reload();
+    idle.save();
+    assert_eq!(browser.storage.read(SESSION), shared);
 }

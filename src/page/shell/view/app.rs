@@ -43,7 +43,7 @@ pub fn App(props: &AppProps) -> Html {
     use_time(state, &act);
     use_visibility(&shell.send);
     use_shortcuts(&act);
-    use_autosave(state, &act);
+    use_autosave(state);
     use_address(&shell.send);
     use_dropped_progress(state, &shell.send);
     use_news(&state.notice, &act);
@@ -91,7 +91,7 @@ pub fn App(props: &AppProps) -> Html {
             <>{ run }</>
             { header(state, &act) }
             <>{ home }</>
-            { toast(&state.notice, &names, state.lang, &act) }
+            { toast(state, &names, &act) }
             { open_dialog(state, &act) }
             <>{ rivals }</>
             if is_trainer() { <ClassConnection shown={state.class.as_ref().and_then(|_| state.shown())} /> }

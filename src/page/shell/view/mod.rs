@@ -83,7 +83,7 @@ fn first_stage(lang: Lang) -> (i32, i32) {
 
 /// Registers `state` with the storage and the address bar. Tests call this before they mount [`app::App`].
 pub fn take_over(state: &State) {
-    local_storage::note(state);
+    local_storage::note_change();
     history::begin(state);
 }
 

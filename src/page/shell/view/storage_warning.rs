@@ -15,8 +15,8 @@ use crate::page::shell::saved::local_storage;
 use crate::page::widgets::context::use_lang;
 
 const WARNING: Text = Text::new(
-    "Safari deletes this after seven days without a visit, and other browsers may when space runs low. ",
-    "连续七天不访问本站，Safari 会清除这些数据；其他浏览器在空间不足时也可能清除。",
+    "Safari deletes this after seven days without a visit, and other browsers may when space runs low. Save your progress as a file.",
+    "连续七天不访问本站，Safari 会清除这些数据；其他浏览器在空间不足时也可能清除。请把进度保存为文件。",
 );
 
 thread_local! {
@@ -25,14 +25,8 @@ thread_local! {
     static REQUEST: OnceCell<Option<Promise>> = const { OnceCell::new() };
 }
 
-#[derive(Properties, PartialEq)]
-pub(crate) struct StorageWarningProps {
-    /// The sentence that names the file to save.
-    pub(crate) remedy: Text,
-}
-
 #[component]
-pub(crate) fn StorageWarning(StorageWarningProps { remedy }: &StorageWarningProps) -> Html {
+pub(crate) fn StorageWarning() -> Html {
     let (lang, redraw) = (use_lang(), use_force_update());
     use_effect_with((), move |()| {
         // Not `busy::spawn`: the user may never answer.
@@ -44,7 +38,7 @@ pub(crate) fn StorageWarning(StorageWarningProps { remedy }: &StorageWarningProp
         });
     });
     html! {
-        if !IS_GRANTED.get() { <p class="storage-warning">{ WARNING.say(lang) }{ remedy.say(lang) }</p> }
+        if !IS_GRANTED.get() { <p class="storage-warning">{ WARNING.say(lang) }</p> }
     }
 }
 

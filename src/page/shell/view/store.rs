@@ -41,8 +41,20 @@ impl StateStore {
         panic::remember(state.run());
         history::note(state);
         if state.kept_parts() != before {
-            local_storage::note(state);
+            local_storage::note_change();
         }
+    }
+
+    /// Lets the storage work on the state. Returns whether the page has to be drawn again.
+    fn lend(&mut self, work: &mut dyn FnMut(&mut State)) -> bool {
+        let state = Rc::make_mut(&mut self.state);
+        let before = (state.kept_parts(), state.progress.is_unsaved);
+        work(state);
+        let has_changed = before != (state.kept_parts(), state.progress.is_unsaved);
+        if has_changed {
+            history::note(state);
+        }
+        has_changed
     }
 }
 
@@ -52,6 +64,17 @@ pub(super) fn use_store(first: &State) -> (Rc<State>, Shell) {
     let store = use_mut_ref(|| StateStore { state: Rc::new(first.clone()), waiting: Vec::new() });
     let (state, waiting) = (Rc::clone(&store.borrow().state), store.borrow().waiting.len());
     let redraw = use_force_update();
+    let lent = (Rc::clone(&store), redraw.clone());
+    use_effect_with((), move |()| {
+        let (store, redraw) = lent;
+        local_storage::attach(Some(Rc::new(move |work| {
+            let has_changed = store.borrow_mut().lend(work);
+            if has_changed {
+                redraw.force_update();
+            }
+        })));
+        || local_storage::attach(None)
+    });
     let send = use_callback((), move |message: Message, ()| {
         if matches!(message, Message::Act(Act::Speak)) {
             open_window();

@@ -1,19 +1,21 @@
 //! Notices. Errors stay until they are dismissed.
 
 use faultline_engine::PlayError;
-use faultline_engine::words::{Lang, Text};
+use faultline_engine::words::Text;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::texts;
 use crate::page::player::say;
 use crate::page::player::say::BEGIN_AGAIN;
+use crate::page::shell::progress::view::unsaved;
 use crate::page::state::notice::Notice;
-use crate::page::state::{Act, PlayAct};
+use crate::page::state::{Act, PlayAct, State};
 use crate::page::widgets::icons::{Icon, endless, icon, information};
 use crate::page::widgets::on_click;
 
 pub(crate) const TRY_AGAIN: Text = Text::new("Try again", "重试");
+const UNDO: Text = Text::new("Undo", "撤销");
 const DISMISS: Text = Text::new("Dismiss", "知道了");
 
 /// The time after which an informational notice disappears.
@@ -35,25 +37,25 @@ fn look(notice: &Notice) -> (&'static str, Html) {
         Notice::Opened | Notice::LastLesson => ("success", icon(Icon::Good)),
         Notice::Unending | Notice::GoesRound => ("endless", endless()),
         Notice::Asking => ("news", icon(Icon::Help)),
+        Notice::Deleted(..) => ("news", information()),
         _ if notice.is_news() => ("news", information()),
         _ => ("trouble", icon(Icon::Bad)),
     }
 }
 
 /// Draws the current notice. The container is always in the page, so that screen readers announce new notices.
-pub(crate) fn toast(
-    notice: &Option<Notice>,
-    names: &[String],
-    lang: Lang,
-    act: &Callback<Act>,
-) -> Html {
+pub(crate) fn toast(state: &State, names: &[String], act: &Callback<Act>) -> Html {
+    let (notice, lang) = (&state.notice, state.lang);
     html! {
         <div class="toasts" role="status" aria-live="polite">
+            { unsaved(state) }
             if let Some((notice, (class, sign))) = notice.as_ref().map(|notice| (notice, look(notice))) {
                 <div class={classes!("toast", class)}>
                     { sign }
                     <p>{ say::notice(lang, names, notice) }</p>
-                    if *notice == Notice::NoLessons {
+                    if let Notice::Deleted(_, at) = notice {
+                        <button type="button" onclick={on_click(act, Act::Undelete(*at))}>{ UNDO.say(lang) }</button>
+                    } else if *notice == Notice::NoLessons {
                         <button type="button" onclick={texts::retry(act)}>{ TRY_AGAIN.say(lang) }</button>
                     } else if matches!(notice, Notice::Ended(PlayError::TooLong | PlayError::TooManyMessages)) {
                         <button type="button" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ BEGIN_AGAIN.say(lang) }</button>

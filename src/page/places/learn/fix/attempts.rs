@@ -93,12 +93,28 @@ impl AttemptsByLesson {
         self.0.is_empty()
     }
 
-    /// Adds another tab's attempts in the lessons that this tab has none in, and had none in at `base`.
-    pub(crate) fn merge(&mut self, base: &AttemptsByLesson, theirs: &AttemptsByLesson) {
-        for new in theirs.0.iter().rev() {
-            if !self.0.iter().chain(&base.0).any(|own| own.subject.is_edition_of(&new.subject)) {
-                self.0.insert(0, new.clone());
+    /// Lists the learner's picks in each lesson, without the verdicts and the stage.
+    pub(crate) fn picks(&self) -> impl Iterator<Item = Attempts> {
+        let of_learn = self.0.iter().filter(|attempts| attempts.subject.place == Place::Learn);
+        of_learn.filter(|attempts| !attempts.tried.is_empty()).map(|attempts| {
+            let mut picks = attempts.clone();
+            picks.forget_answers();
+            Attempts { draft_in: None, own_attack: None, ballot: Ballot::default(), ..picks }
+        })
+    }
+
+    /// Adds a lesson's [picks](Self::picks), or removes them.
+    pub(crate) fn set_picks(&mut self, picks: Attempts, is_kept: bool) {
+        match self.0.iter_mut().find(|own| own.subject.is_edition_of(&picks.subject)) {
+            _ if !is_kept => self.0.retain(|own| !own.subject.is_edition_of(&picks.subject)),
+            Some(own) => {
+                picks.tried.into_iter().for_each(|pick| own.add(&pick.name, pick.program));
+                if own.subject != picks.subject {
+                    // No lesson has this edition, so the picks are checked against the lesson's fixes again.
+                    own.subject.edition = 0;
+                }
             }
+            None => self.0.insert(0, picks),
         }
     }
 
@@ -171,6 +187,19 @@ impl AttemptsByLesson {
 }
 
 impl Attempts {
+    pub(crate) fn lesson(&self) -> &str {
+        &self.subject.lesson
+    }
+
+    /// Adds the picks that only `other` has.
+    pub(crate) fn absorb(&mut self, other: &Attempts) {
+        for pick in &other.tried {
+            if self.named(&pick.name).is_none() {
+                self.tried.push(pick.clone());
+            }
+        }
+    }
+
     pub(crate) fn named(&self, name: &str) -> Option<&Attempt> {
         self.tried.iter().find(|attempt| attempt.name == name)
     }

@@ -15,7 +15,7 @@ use crate::page::shell::place::{Place, Screen};
 use crate::page::shell::route::Route;
 use crate::page::state::State;
 pub(crate) use checks::Checks;
-pub(crate) use work::Repairs;
+pub(crate) use work::{LevelWork, Repairs};
 
 pub(crate) const TITLE: Text = Text::new("Repair the code", "修复代码");
 

@@ -7,7 +7,8 @@ use super::view::line_marks;
 use super::*;
 use crate::page::places::code::{CodeMessage, Opened};
 use crate::page::shell::place::Editor;
-use crate::page::shell::saved::{merge, restore, save};
+use crate::page::shell::saved::testing::Browser;
+use crate::page::shell::saved::{restore, save};
 use crate::page::state::message::Message;
 use crate::page::state::{Act, Dialog, LabAct};
 
@@ -118,15 +119,21 @@ fn every_replaced_draft_can_be_brought_back() {
 
 #[test]
 fn another_tab_or_a_file_adds_its_draft_and_its_tick() {
-    let base = at("learn/repair");
-    let [mut mine, mut theirs] = [base.clone(), base.clone()];
-    send(&mut mine, &[Write("mine".into())]);
+    let (browser, address) = (Browser::default(), at("learn/repair").route().to_string());
+    let [mut mine, mut theirs, mut elsewhere] =
+        [browser.open(), browser.open(), Browser::default().open()];
+    [&mut mine, &mut theirs, &mut elsewhere].into_iter().for_each(|tab| tab.go(&address));
     send(&mut theirs, &[UseSolution, Check, Write("theirs".into())]);
     theirs.answer_checks();
-    let new_tab = opened(&merge(&save(&base), &save(&theirs), &save(&mine)));
-    mine.open_progress(Ok(theirs.progress_file()));
-    mine.go(&base.route());
-    for mut page in [new_tab, mine] {
+    theirs.save();
+    for tab in [&mut mine, &mut elsewhere] {
+        tab.playback.now_ms = 60_000.0;
+        send(tab, &[Write("mine".into())]);
+        tab.save();
+    }
+    elsewhere.open_progress(Ok(theirs.file()));
+    elsewhere.go(&address);
+    for mut page in [browser.open(), elsewhere] {
         assert!(page.learn.repairs.has_solved(&levels::all()[0]));
         assert_eq!(text(&page), "mine");
         send(&mut page, &[BringBack]);

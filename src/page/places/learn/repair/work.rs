@@ -11,7 +11,7 @@ pub(super) const SOLUTION: u8 = 3;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct LevelWork {
-    level: String,
+    pub(crate) level: String,
     /// The editor's text, unless it is the level's start.
     pub(crate) draft: Option<String>,
     /// The last program that passed. Empty until one has.
@@ -70,29 +70,29 @@ impl LevelWork {
         }
     }
 
-    /// Adds the changes from `base` to `theirs`. If both sides have a new draft, theirs becomes a spare text.
-    fn merge(&mut self, base: &LevelWork, theirs: &LevelWork) {
-        if theirs.draft != base.draft {
-            if self.draft == base.draft {
-                self.draft.clone_from(&theirs.draft);
-                self.is_checked = theirs.is_checked;
-            } else if let Some(draft) = &theirs.draft {
-                self.keep(draft);
-            }
+    /// Keeps the tick and the hints of an `earlier` version. The texts of a concurrent one become spare texts.
+    pub(crate) fn absorb(&mut self, earlier: &LevelWork, is_concurrent: bool) {
+        if self.solved.is_empty() {
+            self.solved.clone_from(&earlier.solved);
         }
-        for text in theirs.spare.iter().filter(|text| !base.spare.contains(text)) {
-            self.keep(text);
+        self.hints = self.hints.max(earlier.hints);
+        if is_concurrent {
+            self.hints_shown = self.hints_shown.max(earlier.hints_shown);
+            self.draft = self.draft.take().or(earlier.draft.clone());
+            let solved = (earlier.solved != self.solved).then_some(&earlier.solved);
+            earlier
+                .spare
+                .iter()
+                .chain(solved)
+                .chain(&earlier.draft)
+                .for_each(|text| self.keep(text));
         }
-        if self.solved == base.solved && !theirs.solved.is_empty() {
-            self.solved.clone_from(&theirs.solved);
-        }
-        self.hints = self.hints.max(theirs.hints);
     }
 }
 
 /// The work on each level that was begun.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Repairs(Vec<LevelWork>);
+pub(crate) struct Repairs(pub(crate) Vec<LevelWork>);
 
 impl Repairs {
     pub(crate) fn is_empty(&self) -> bool {
@@ -123,18 +123,5 @@ impl Repairs {
             work.spare.retain(|text| text.len() <= MOST_BYTES);
         }
         copy
-    }
-
-    /// Adds what another tab or browser has done since `base`. Returns the number of levels that have changed.
-    #[inline(never)]
-    pub(crate) fn merge(&mut self, base: &Repairs, theirs: &Repairs) -> usize {
-        let mut changed = 0;
-        for work in &theirs.0 {
-            let own = self.entry(&work.level);
-            let before = own.clone();
-            own.merge(base.of(&work.level).unwrap_or(&LevelWork::default()), work);
-            changed += usize::from(*own != before);
-        }
-        changed
     }
 }

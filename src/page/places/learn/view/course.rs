@@ -3,7 +3,6 @@
 
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
-use faultline_lessons::reading_paths::ReadingPath;
 use yew::prelude::*;
 
 use super::list::row;
@@ -39,9 +38,10 @@ pub(super) fn course(state: &State) -> Html {
         });
         rows.push(row(state, lesson, learnt.unwrap_or_default()));
     }
-    let title = match state.plan.title.trim() {
+    let title = state.course_title();
+    let title = match title.as_str() {
         _ if state.next_in_course(true).is_none() => FINISHED.say(lang),
-        "" => ReadingPath::of(&state.plan).map_or(COURSE, |path| path.title).say(lang),
+        "" => COURSE.say(lang),
         own => own,
     };
     html! {

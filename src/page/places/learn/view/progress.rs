@@ -1,4 +1,4 @@
-//! Continue, the learner's progress, and its file.
+//! Continue, the learner's progress, and a progress file that is dropped on the page.
 
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
@@ -6,22 +6,17 @@ use faultline_lessons::chapters::{self, CHAPTERS, Chapter, Listed};
 use gloo::events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, File};
 use yew::prelude::*;
 
 use super::list::{MINUTES, subtitle};
 use crate::page::places::code::view::area::{drop_files, is_editor};
-use crate::page::places::learn::LearnMessage;
-use crate::page::places::learn::progress_file::{self, Added, FileError};
 use crate::page::shell::place::Place;
+use crate::page::shell::progress::view::{file_and_bin, open};
 use crate::page::shell::route::Route;
-use crate::page::shell::view::storage_warning::StorageWarning;
 use crate::page::state::State;
 use crate::page::state::message::Message;
-use crate::page::widgets::busy;
-use crate::page::widgets::context::{Link, use_lang, use_send};
-use crate::page::widgets::download::download;
-use crate::page::widgets::files::{self, MOST_WORK_MB, files_of, take_chosen};
+use crate::page::widgets::context::Link;
+use crate::page::widgets::files::files_of;
 use crate::page::widgets::icons::{Icon, icon};
 
 const START: Text = Text::new("Start", "开始");
@@ -36,13 +31,6 @@ const CHALLENGE: Text = Text::new(
     "A challenge: you are the network, and break the system.",
     "挑战：由你扮演网络，让系统出错。",
 );
-const KEPT: Text = Text::new(
-    "A file takes your ticks, repairs and where you stopped to another browser. It leaves out courses, other code and runs.",
-    "进度文件记录学完了哪些课、学到了哪里和各关的草稿，可以带到别的浏览器。它不包含你编排的课程、其他代码和运行记录。",
-);
-const REMEDY: Text = Text::new("Save your progress as a file.", "请把进度保存为文件。");
-const SAVE: Text = Text::new("Save progress", "保存进度");
-const OPEN: Text = Text::new("Open progress", "导入进度");
 
 /// Draws the link that goes on from where the learner stopped.
 pub(crate) fn onward(state: &State) -> Html {
@@ -92,46 +80,8 @@ pub(super) fn card(state: &State) -> Html {
             <div class="map-counts">{ count(true, CORE) }{ count(false, FURTHER) }</div>
             <div class="map-dots" aria-hidden="true">{ for CHAPTERS.iter().map(dots) }</div>
             <p class="map-legend">{ icon(Icon::Bolt) }{ CHALLENGE.say(lang) }</p>
-            <Files text={state.progress_file()} opened={state.learn.opened} has_ticks={!state.done.is_empty()} />
+            { file_and_bin(state, !state.done.is_empty()) }
         </section>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct FilesProps {
-    text: String,
-    opened: Option<Result<Added, FileError>>,
-    has_ticks: bool,
-}
-
-#[component]
-fn Files(FilesProps { text, opened, has_ticks }: &FilesProps) -> Html {
-    let (lang, send, place) = (use_lang(), use_send(), use_node_ref());
-    // Scroll to the result, since a file can be dropped anywhere. Wait a frame, so that the home
-    // restores its scroll position first.
-    use_effect_with((*opened, place.clone()), |(opened, place)| {
-        let frame = opened.and(place.cast::<Element>()).map(|place| {
-            gloo::render::request_animation_frame(move |_| place.scroll_into_view_with_bool(false))
-        });
-        move || drop(frame)
-    });
-    let onchange = move |event: Event| {
-        if let Some(file) = take_chosen(&event).pop() {
-            open(file, send.clone());
-        }
-    };
-    let result = opened.map(|opened| match opened {
-        Ok(added) => html! { <p>{ icon(Icon::Good) }{ added.say(lang) }</p> },
-        Err(error) => html! { <p class="wrong">{ icon(Icon::Bad) }{ error.say(lang) }</p> },
-    });
-    html! {
-        <div class="map-files" ref={place}>
-            <p>{ KEPT.say(lang) }</p>
-            if *has_ticks { <StorageWarning remedy={REMEDY} /> }
-            { download(SAVE.say(lang), progress_file::NAME.into(), text) }
-            <label>{ OPEN.say(lang) }<input type="file" {onchange} /></label>
-            <div role="status">{ result }</div>
-        </div>
     }
 }
 
@@ -175,11 +125,4 @@ pub(crate) fn use_dropped_progress(state: &State, send: &Callback<Message>) {
 
 fn property(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()
-}
-
-fn open(file: File, send: Callback<Message>) {
-    busy::spawn(async move {
-        let text = files::read(&file, MOST_WORK_MB).await;
-        send.emit(Message::Learn(LearnMessage::OpenProgress(text)));
-    });
 }

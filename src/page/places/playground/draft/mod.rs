@@ -5,6 +5,7 @@
 
 pub(crate) mod ending;
 mod ending_view;
+mod noting;
 pub(crate) mod progress;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 pub(crate) mod tests;
@@ -15,6 +16,7 @@ use std::rc::Rc;
 use faultline_engine::catalog::{Entry, Setup};
 use faultline_engine::explain::weak_spots::MOST_PLAYED;
 use faultline_engine::replay::interference::{self, Interference};
+use faultline_engine::words::narrate::protocol_title;
 use faultline_engine::words::{Lang, Text};
 use faultline_engine::{Lapse, RunFault, Script, Timeline, replay};
 use faultline_lessons::drafts::{FirstDraft, with_all_fixes};
@@ -26,6 +28,7 @@ use super::tasks::with_faults_by_hand;
 use crate::page::player::run::Run;
 use crate::page::questions::why::long_run;
 use crate::page::shell::place::Place;
+use crate::page::shell::progress::bin::Deleted;
 use crate::page::shell::route::Route;
 use crate::page::shell::scripts;
 use crate::page::state::State;
@@ -65,7 +68,9 @@ pub(crate) enum DraftMessage {
 pub(crate) struct Drafts {
     pub(crate) progress: DraftProgress,
     diagnosis: Option<Rc<RunDiagnosis>>,
-    /// The key of the mistake whose hint is shown.
+    /// The run that the user has made or changed last. Only its damage counts as found.
+    tried: Option<Run>,
+    /// The key of the mistake whose hint was opened last.
     hinted: Option<&'static str>,
     pub(crate) ending: DraftEnding,
     shows_changes: bool,
@@ -115,6 +120,7 @@ impl State {
         } else {
             self.open(run);
         }
+        self.drafts.tried = Some(self.run().clone());
         (self.fit, self.selected, self.drafts.hinted) = (true, None, None);
     }
 
@@ -160,6 +166,7 @@ impl State {
             }
             DraftMessage::Hint(nth) if let Some(mistake) = draft.mistakes().get(nth) => {
                 self.drafts.hinted = Some(mistake.key());
+                self.drafts.progress.note_hint(&draft, mistake);
             }
             DraftMessage::Expose(nth) if nth < draft.mistakes().len() => {
                 self.expose(&draft, nth, setup)
@@ -182,10 +189,14 @@ impl State {
             DraftMessage::ShowChanges(is_shown) => self.drafts.shows_changes = is_shown,
             DraftMessage::Retry => self.drafts.ending.forget(),
             DraftMessage::Reset => {
-                self.drafts.progress.forget(&draft);
-                (self.drafts.hinted, self.drafts.shows_changes) = (None, false);
-                self.revise((opening(&draft, draft.setup.clone()), Vec::new()));
-                self.begin_playing();
+                let entry = draft.setup.entry;
+                let title = protocol_title(self.lang, entry.arena, entry.id);
+                self.delete(Deleted::Draft(title.into()), &|state| {
+                    state.drafts.progress.forget(&draft);
+                    (state.drafts.hinted, state.drafts.shows_changes) = (None, false);
+                    state.revise((opening(&draft, draft.setup.clone()), Vec::new()));
+                    state.begin_playing();
+                });
             }
             DraftMessage::Hint(_)
             | DraftMessage::Expose(_)
@@ -267,7 +278,6 @@ impl State {
         if let Some((mistake, change)) = self.applied_working_fix() {
             self.drafts.progress.note_fix(&draft, mistake, change);
         }
-        self.drafts.progress.note_setup(&draft, &setup);
         let standings = self.standings(&draft);
         if !standings.is_empty() && standings.iter().all(|standing| standing.is_closed()) {
             self.drafts.ending.attack(&draft, setup);
@@ -305,7 +315,8 @@ impl State {
             Some(why) if why.explanation.has_cause => Some(why.explanation.culprits.clone()),
             _ => None,
         };
-        for guilty in culprits.iter().flatten().filter_map(Culprit::declared) {
+        let is_tried = self.drafts.tried.as_ref().is_some_and(|tried| tried.is(&handle));
+        for guilty in culprits.iter().flatten().filter_map(Culprit::declared).filter(|_| is_tried) {
             self.drafts.progress.note_found(draft, guilty, run.setup(), scripts::whole(&run));
         }
         self.drafts.diagnosis =

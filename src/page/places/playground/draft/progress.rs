@@ -8,6 +8,7 @@ use faultline_lessons::mistakes::{DeclaredMistake, MistakeId};
 use serde::{Deserialize, Serialize};
 
 use crate::page::places::playground;
+use crate::page::shell::progress::set;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MistakeStanding {
@@ -20,17 +21,23 @@ pub(crate) enum MistakeStanding {
 
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(transparent)]
-pub(crate) struct DraftProgress(Vec<BegunDraft>);
+pub(crate) struct DraftProgress(pub(crate) Vec<BegunDraft>);
 
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-struct BegunDraft {
+pub(crate) struct BegunDraft {
     /// The protocol's name in scripts.
-    protocol: String,
+    pub(crate) protocol: String,
     /// A script with the setup as the user has left it.
     setup: String,
     found: Vec<FoundMistake>,
     count: MistakeCount,
+    /// The keys of the mistakes whose hints were opened.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    hints: Vec<String>,
+    /// The [terms](terms_changed) of the setup that the user has changed, each with the time.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    changes: Vec<(String, u64)>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -43,8 +50,8 @@ struct FoundMistake {
     fix: Option<SetupChange>,
 }
 
-/// The numbers that a draft's card shows. The greater count is the further progress.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+/// The numbers that a draft's card shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct MistakeCount {
     pub(crate) fixed: usize,
     pub(crate) found: usize,
@@ -62,21 +69,20 @@ impl DraftProgress {
         self.0.is_empty()
     }
 
-    fn place(&self, protocol: &str) -> Option<usize> {
-        self.0.iter().position(|begun| begun.protocol == protocol)
-    }
-
     fn of(&self, entry: &Entry) -> Option<&BegunDraft> {
-        Some(&self.0[self.place(&playground::id(entry))?])
+        let protocol = playground::id(entry);
+        self.0.iter().find(|begun| begun.protocol == protocol)
     }
 
-    fn begin(&mut self, draft: &FirstDraft) -> &mut BegunDraft {
+    /// Changes a draft's progress, and counts its mistakes anew.
+    fn change(&mut self, draft: &FirstDraft, change: impl FnOnce(&mut BegunDraft)) {
         let protocol = playground::id(draft.setup.entry);
-        let place = self.place(&protocol).unwrap_or_else(|| {
-            self.0.push(BegunDraft { protocol, ..BegunDraft::default() });
-            self.0.len() - 1
-        });
-        &mut self.0[place]
+        let begun = self.of(draft.setup.entry).cloned();
+        let mut begun = begun
+            .unwrap_or_else(|| BegunDraft { protocol: protocol.clone(), ..BegunDraft::default() });
+        change(&mut begun);
+        begun.recount(draft);
+        set(&mut self.0, |old| old.protocol == protocol, Some(begun));
     }
 
     pub(super) fn forget(&mut self, draft: &FirstDraft) {
@@ -91,9 +97,18 @@ impl DraftProgress {
 
     /// Returns the draft's setup as the user has left it.
     pub(super) fn setup(&self, draft: &FirstDraft) -> Setup {
-        let stored = self.of(draft.setup.entry).and_then(|begun| Script::parse(&begun.setup).ok());
-        let is_usable = |setup: &Setup| setup.entry.arena == draft.setup.entry.arena;
-        stored.map(|script| script.setup).filter(is_usable).unwrap_or_else(|| draft.setup.clone())
+        self.of(draft.setup.entry).map_or_else(|| draft.setup.clone(), |begun| begun.setup(draft))
+    }
+
+    pub(super) fn has_hint(&self, draft: &FirstDraft, mistake: &DraftMistake) -> bool {
+        self.of(draft.setup.entry)
+            .is_some_and(|begun| begun.hints.iter().any(|key| key == mistake.key()))
+    }
+
+    pub(super) fn note_hint(&mut self, draft: &FirstDraft, mistake: &DraftMistake) {
+        if !self.has_hint(draft, mistake) {
+            self.change(draft, |begun| begun.hints.push(mistake.key().into()));
+        }
     }
 
     fn found(&self, draft: &FirstDraft, mistake: &DraftMistake) -> Option<&FoundMistake> {
@@ -151,54 +166,117 @@ impl DraftProgress {
         else {
             return;
         };
-        let all = &mut self.begin(draft).found;
-        match all.iter_mut().find(|found| found.key == mistake.key()) {
-            Some(found) => found.run = run,
-            None => all.push(FoundMistake { key: mistake.key().into(), run, fix: None }),
-        }
+        self.change(draft, |begun| {
+            match begun.found.iter_mut().find(|it| it.key == mistake.key()) {
+                Some(found) => found.run = run,
+                None => {
+                    begun.found.push(FoundMistake { key: mistake.key().into(), run, fix: None })
+                }
+            }
+        });
     }
 
     pub(super) fn note_fix(&mut self, draft: &FirstDraft, fixed: MistakeId, change: SetupChange) {
-        let Some(mistake) = draft.mistakes().iter().find(|mistake| mistake.declared.id == fixed)
-        else {
-            return;
-        };
-        if let Some(found) =
-            self.begin(draft).found.iter_mut().find(|found| found.key == mistake.key())
-        {
-            found.fix = Some(change);
+        let mistake = draft.mistakes().iter().find(|mistake| mistake.declared.id == fixed);
+        let found = mistake.and_then(|mistake| self.found(draft, mistake));
+        if let Some(found) = found.filter(|found| found.fix.as_ref() != Some(&change)) {
+            let found = FoundMistake { fix: Some(change), ..found.clone() };
+            self.change(draft, |begun| {
+                set(&mut begun.found, |old| old.key == found.key, Some(found.clone()))
+            });
         }
     }
 
-    /// Records the draft's setup, and counts its mistakes anew.
-    pub(super) fn note_setup(&mut self, draft: &FirstDraft, setup: &Setup) {
-        if *setup == draft.setup && self.of(draft.setup.entry).is_none() {
-            return;
+    /// Records that the user has changed a run's setup `from` one `to` another. The draft takes only that change, since
+    /// the run may be an old one.
+    pub(super) fn note_change(&mut self, draft: &FirstDraft, from: &Setup, to: &Setup, now: u64) {
+        let (terms, old) = (terms_changed(from, to), self.setup(draft));
+        let new = with_terms(&old, to, &terms);
+        if new != old {
+            self.change(draft, |begun| {
+                begun.setup = script_of(&new);
+                for term in terms {
+                    let at = now.max(begun.changed_at(term).saturating_add(1));
+                    set(&mut begun.changes, |(old, _)| old == term, Some((term.into(), at)));
+                }
+            });
         }
-        let standings = self.standings(draft, setup);
+    }
+}
+
+impl BegunDraft {
+    fn setup(&self, draft: &FirstDraft) -> Setup {
+        let stored = Script::parse(&self.setup).ok().map(|script| script.setup);
+        let is_usable = |setup: &Setup| setup.entry.arena == draft.setup.entry.arena;
+        stored.filter(is_usable).unwrap_or_else(|| draft.setup.clone())
+    }
+
+    fn changed_at(&self, term: &str) -> u64 {
+        self.changes.iter().find(|(changed, _)| changed == term).map_or(0, |(_, at)| *at)
+    }
+
+    fn recount(&mut self, draft: &FirstDraft) {
+        let setup = self.setup(draft);
+        let standings = DraftProgress(vec![self.clone()]).standings(draft, &setup);
         let count = |is: fn(&&MistakeStanding) -> bool| standings.iter().filter(is).count();
-        let begun = self.begin(draft);
-        begun.setup = script_of(setup);
-        begun.count = MistakeCount {
+        self.setup = script_of(&setup);
+        self.count = MistakeCount {
             fixed: count(|standing| standing.is_closed()),
             found: count(|standing| **standing != MistakeStanding::NotFound),
             all: standings.len(),
         };
     }
 
-    /// Adds what another tab or a file has done since `base`. Of a draft that both have changed, the further one stays.
-    /// Returns the number of changed drafts.
-    pub(crate) fn merge(&mut self, base: &DraftProgress, theirs: &DraftProgress) -> usize {
-        let before = self.clone();
-        for other in theirs.0.iter().filter(|other| !base.0.contains(other)) {
-            match self.place(&other.protocol).map(|place| &mut self.0[place]) {
-                Some(own) if base.0.contains(own) || own.count < other.count => {
-                    own.clone_from(other)
-                }
-                Some(_) => {}
-                None => self.0.push(other.clone()),
+    /// Adds the finds and hints of an `earlier` version, and each term of its setup that it has changed last.
+    pub(crate) fn absorb(&mut self, earlier: &BegunDraft) {
+        for theirs in &earlier.found {
+            match self.found.iter_mut().find(|own| own.key == theirs.key) {
+                Some(own) => own.fix = own.fix.take().or(theirs.fix.clone()),
+                None => self.found.push(theirs.clone()),
             }
         }
-        self.0.iter().filter(|begun| !before.0.contains(begun)).count()
+        for key in &earlier.hints {
+            set(&mut self.hints, |own| own == key, Some(key.clone()));
+        }
+        let Some(draft) = playground::find(&self.protocol).and_then(FirstDraft::of) else { return };
+        let (own, theirs) = (self.setup(&draft), earlier.setup(&draft));
+        // Released drafts have no times. There, a change wins against the draft's own value.
+        let rank = |begun: &BegunDraft, setup: &Setup, term: &&str| {
+            (begun.changed_at(term), terms_changed(&draft.setup, setup).contains(term))
+        };
+        let mut terms = terms_changed(&own, &theirs);
+        terms.retain(|term| rank(earlier, &theirs, term) > rank(self, &own, term));
+        self.setup = script_of(&with_terms(&own, &theirs, &terms));
+        for (term, at) in &earlier.changes {
+            let later = (term.clone(), self.changed_at(term).max(*at));
+            set(&mut self.changes, |(own, _)| own == term, Some(later));
+        }
+        self.recount(&draft);
     }
+}
+
+/// Names what differs in `to`: `protocol`, `seed`, and settings.
+fn terms_changed(from: &Setup, to: &Setup) -> Vec<&'static str> {
+    let carried = from.under(to.entry);
+    let others = [("protocol", from.entry.id != to.entry.id), ("seed", from.seed != to.seed)];
+    let settings =
+        to.settings.iter().map(|it| (it.name, carried.settings.get(it.name) != Some(it.value)));
+    others
+        .into_iter()
+        .chain(settings)
+        .filter_map(|(term, differs)| differs.then_some(term))
+        .collect()
+}
+
+/// Returns `setup` with the values that `source` has for `terms`. A setting that it does not offer is left out.
+fn with_terms(setup: &Setup, source: &Setup, terms: &[&str]) -> Setup {
+    let mut setup = setup.clone();
+    for &term in terms {
+        match source.settings.get(term) {
+            Some(value) => _ = setup.settings.set(term, &value.to_string()),
+            None if term == "seed" => setup.seed = source.seed,
+            None => setup = setup.under(source.entry),
+        }
+    }
+    setup
 }

@@ -197,7 +197,7 @@ fn progress_survives_a_reload_and_travels_in_the_progress_file() {
     assert_eq!(standings(&reloaded(&page)), [Fixed, NotFound]);
 
     let mut other = open("commit/two-phase");
-    other.open_progress(Ok(page.progress_file()));
+    other.open_progress(Ok(page.progress_file(Vec::new())));
     other.act(Act::Follow("playground/commit/two-phase/draft".into()));
     assert_eq!(standings(&other), [Fixed, NotFound]);
     press(&mut other, DraftMessage::Replay(0));

@@ -132,7 +132,7 @@ pub(crate) fn mistakes(state: &State, draft: &FirstDraft) -> Html {
                 damage(&culprit.name, &culprit.sentence, true, lang)
             }
             (MistakeStanding::NotFound, _) => {
-                not_found(state, mistake, (next == Some(nth)).then_some(nth))
+                not_found(state, draft, mistake, (next == Some(nth)).then_some(nth))
             }
             _ => known(state, draft, nth, *standing),
         }
@@ -198,9 +198,14 @@ fn damage(name: &str, sentence: &str, is_listed: bool, lang: Lang) -> Html {
 }
 
 /// Draws the row of a mistake that is still hidden. Only the first has a hint, and gets its `place`.
-fn not_found(state: &State, mistake: &DraftMistake, place: Option<usize>) -> Html {
+fn not_found(
+    state: &State,
+    draft: &FirstDraft,
+    mistake: &DraftMistake,
+    place: Option<usize>,
+) -> Html {
     let (lang, is_hinted) =
-        (state.lang, place.is_some() && state.drafts.hinted == Some(mistake.key()));
+        (state.lang, place.is_some() && state.drafts.progress.has_hint(draft, mistake));
     let (text, label, message) = match is_hinted {
         true => {
             (mistake.hint.say(lang), SHOW_ME, DraftMessage::Expose as fn(usize) -> DraftMessage)

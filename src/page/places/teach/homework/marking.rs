@@ -39,6 +39,7 @@ const FULL: Text = Text::new(
     "表格已满（{} 份）。请先保存为 CSV，清空后再添加其余的。",
 );
 const NOT_SOLVED: Text = Text::new("not solved", "未完成");
+const NOT_GIVEN: Text = Text::new("not set", "未布置");
 const REFUSED: Text =
     Text::new("claimed, but its run does not count", "自称完成，但运行结果不算数");
 const JUDGING: Text = Text::new("being judged…", "正在判定……");
@@ -50,7 +51,7 @@ const FIRST_PICK: Text = Text::new("first pick", "最先选的");
 #[serde(default)]
 pub(crate) struct Marking {
     /// The ids of the tasks that are set.
-    pub(super) tasks: Vec<String>,
+    pub(crate) tasks: Vec<String>,
     /// The hand-ins. Those from index `marks.len()` on are not judged yet.
     hand_ins: Vec<Homework>,
     /// For each judged hand-in, the solutions that count, by the ids of their exercises.
@@ -59,12 +60,12 @@ pub(crate) struct Marking {
     /// The verdicts on the hand-ins' programs so far.
     #[serde(skip)]
     pub(super) verdicts: Vec<ProgramVerdict>,
-    pub(super) troubles: Vec<HandInError>,
+    pub(crate) troubles: Vec<HandInError>,
 }
 
 /// The reason why a text or code added no row. The first field is the file's name, empty for pasted text.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) enum HandInError {
+pub(crate) enum HandInError {
     NoCode(String),
     /// A damaged code: the file, the code's number in that file, and the student's name.
     Damaged(String, usize, String),
@@ -75,6 +76,8 @@ pub(super) enum HandInError {
 /// A student's result in one task.
 pub(super) struct TaskResult<'a> {
     pub(super) task: HomeworkTask,
+    /// Whether the task was part of this student's homework.
+    is_given: bool,
     work: Option<&'a Work>,
     pub(super) solution: Option<&'a Solution>,
     /// The program that was handed in for a level.
@@ -104,17 +107,25 @@ impl Marking {
         if codes.is_empty() {
             self.complain(HandInError::NoCode(file.into()));
         }
+        let mut whole = Vec::new();
         for (number, code) in (1..).zip(codes) {
             match code {
-                Ok(hand_in) => self.add(hand_in),
+                Ok(hand_in) => whole.push(hand_in),
                 Err(Damaged(name)) => {
                     self.complain(HandInError::Damaged(file.into(), number, name))
                 }
             }
         }
+        for hand_in in whole {
+            // A whole code settles the complaint about that student's damaged one.
+            self.troubles.retain(|trouble| {
+                !matches!(trouble, HandInError::Damaged(.., name) if !name.is_empty() && *name == hand_in.name)
+            });
+            self.add(hand_in);
+        }
     }
 
-    fn add(&mut self, hand_in: Homework) {
+    pub(crate) fn add(&mut self, hand_in: Homework) {
         if self.hand_ins.contains(&hand_in) {
             return;
         }
@@ -124,19 +135,19 @@ impl Marking {
         self.hand_ins.push(hand_in);
     }
 
-    pub(super) fn complain(&mut self, trouble: HandInError) {
+    pub(crate) fn complain(&mut self, trouble: HandInError) {
         if !self.troubles.contains(&trouble) && self.troubles.len() < MOST_HAND_INS {
             self.troubles.push(trouble);
         }
     }
 
-    /// Adds what another tab has set and collected since `base`.
-    pub(crate) fn merge(&mut self, base: &Marking, theirs: &Marking) {
-        if self.tasks == base.tasks {
-            self.tasks.clone_from(&theirs.tasks);
-        }
-        let new = theirs.hand_ins.iter().filter(|hand_in| !base.hand_ins.contains(hand_in));
-        new.cloned().for_each(|hand_in| self.add(hand_in));
+    pub(crate) fn hand_ins(&self) -> &[Homework] {
+        &self.hand_ins
+    }
+
+    pub(crate) fn remove(&mut self, hand_in: &Homework) {
+        self.hand_ins.retain(|own| own != hand_in);
+        self.marks.clear();
     }
 
     /// Counts the hand-ins whose exercises are not replayed yet.
@@ -174,12 +185,11 @@ impl Marking {
         (first, count)
     }
 
-    /// Lists the tasks that the trainer has set or that any hand-in lists.
+    /// Lists the tasks that any hand-in was given.
     pub(super) fn columns(&self) -> Vec<HomeworkTask> {
         HomeworkTask::matching(&|task| {
             let id = task.id();
-            self.tasks.contains(&id)
-                || self.hand_ins.iter().any(|hand_in| hand_in.tasks.contains(&id))
+            self.hand_ins.iter().any(|hand_in| hand_in.tasks.contains(&id))
         })
     }
 
@@ -200,6 +210,7 @@ impl Marking {
                 let solution = solutions.iter().find(|(solved, _)| *solved == id);
                 TaskResult {
                     task,
+                    is_given: hand_in.tasks.contains(&id),
                     program,
                     verdict,
                     work: hand_in.work_on(&id),
@@ -246,6 +257,10 @@ impl Marking {
     }
 }
 
+pub(super) fn given(marks: &[TaskResult<'_>]) -> usize {
+    marks.iter().filter(|mark| mark.is_given).count()
+}
+
 pub(super) fn solved(marks: &[TaskResult<'_>]) -> usize {
     marks.iter().filter(|mark| mark.counts() == Some(true)).count()
 }
@@ -258,13 +273,20 @@ fn hints_or_first_pick(task: HomeworkTask) -> Text {
 }
 
 impl TaskResult<'_> {
-    /// Tells whether the task is solved. Returns `None` if its program has not been judged.
+    /// Tells whether the task is solved. Returns `None` if it was not given, or its program has not been judged.
     pub(super) fn counts(&self) -> Option<bool> {
-        if self.program.is_some() { self.verdict?.passes } else { Some(self.solution.is_some()) }
+        match self.program {
+            _ if !self.is_given => None,
+            Some(_) => self.verdict?.passes,
+            None => Some(self.solution.is_some()),
+        }
     }
 
     /// Gives a program's verdict, names the solution's faults or fix, or says why there is none.
     pub(super) fn outcome(&self, lang: Lang) -> &str {
+        if !self.is_given {
+            return NOT_GIVEN.say(lang);
+        }
         if self.program.is_some() {
             let is_draft = self.work.is_some_and(|work| work.is_draft);
             return self.verdict.map_or(JUDGING.say(lang), |verdict| verdict.say(lang, is_draft));

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use super::exercise::Work;
 use super::judge;
 use crate::page::shell::place::{Place, Screen};
+use crate::page::shell::progress::bin::Deleted;
 use crate::page::shell::route::Route;
 use crate::page::state::State;
 use crate::page::widgets::files::UnreadFile;
@@ -29,12 +30,12 @@ const LONGEST_NAME: usize = 80;
 /// A student's homework. A hand-in code holds the same data, but only the work on the current tasks.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Homework {
-    name: String,
+    pub(crate) name: String,
     /// The ids of the tasks of the link that was opened last.
-    tasks: Vec<String>,
+    pub(crate) tasks: Vec<String>,
     /// The work on all exercises, including those of earlier links, so that new homework loses nothing.
     /// A hand-in also has the work on levels, with a program as its `solution`.
-    work: Vec<Work>,
+    pub(crate) work: Vec<Work>,
 }
 
 /// How far a student is with a task.
@@ -86,24 +87,24 @@ impl Homework {
         if self.has_solved(&work.exercise) {
             return;
         }
-        if let Some(old) = self.work.extract_if(.., |old| old.exercise == work.exercise).next() {
-            work.hints = work.hints.max(old.hints);
-            if !old.first_pick.is_empty() {
-                work.first_pick = old.first_pick;
-            }
+        let old = self.work.extract_if(.., |old| old.exercise == work.exercise).next();
+        if let Some(old) = old {
+            work.absorb(&old, true);
         }
         self.work.push(work);
     }
+}
 
-    /// Adds what another tab has done since `base`.
-    pub(crate) fn merge(&mut self, base: &Homework, theirs: &Homework) {
-        if self.name == base.name {
-            self.name.clone_from(&theirs.name);
+impl Work {
+    /// Keeps the solution and the hints of an `earlier` version, and the first pick of a concurrent one.
+    pub(crate) fn absorb(&mut self, earlier: &Work, is_concurrent: bool) {
+        self.hints = self.hints.max(earlier.hints);
+        if self.solution.is_empty() {
+            self.solution.clone_from(&earlier.solution);
         }
-        if self.tasks == base.tasks {
-            self.tasks.clone_from(&theirs.tasks);
+        if self.first_pick.is_empty() || is_concurrent && !earlier.first_pick.is_empty() {
+            self.first_pick.clone_from(&earlier.first_pick);
         }
-        theirs.work.iter().cloned().for_each(|work| self.note(work));
     }
 }
 
@@ -192,7 +193,9 @@ impl State {
             HomeworkMessage::Judge => marking.judge_some(),
             HomeworkMessage::Judged(verdict) => marking.verdicts.push(verdict),
             HomeworkMessage::Watch(row, exercise) => self.watch_hand_in(row, &exercise),
-            HomeworkMessage::ForgetMarks => marking.forget(),
+            HomeworkMessage::ForgetMarks => {
+                self.delete(Deleted::HandIns, &|state| state.teach.marking.forget());
+            }
         }
     }
 }

@@ -6,7 +6,7 @@ use faultline_lessons::{LessonState, levels};
 use proptest::prelude::*;
 
 use super::code::{Damaged, read_all};
-use super::marking::{MOST_HAND_INS, Marking};
+use super::marking::{MOST_HAND_INS, Marking, given, solved};
 use super::*;
 use crate::mutated::mutated;
 use crate::page::places::learn::fix::FixMessage;
@@ -324,6 +324,35 @@ fn a_damaged_code_is_named_and_costs_the_others_nothing() {
 }
 
 #[test]
+fn a_whole_code_settles_the_complaint_about_the_damaged_one() {
+    let [a, b] = ["A", "B"].map(|name| hinted(name).code());
+    let marking = collected(&[("", &a[..200]), ("", &b[..200]), ("", &a)]);
+    assert!(matches!(&troubles(&marking)[..], [only] if only.starts_with("B: Code 1")));
+}
+
+#[test]
+fn next_weeks_homework_leaves_last_weeks_marks_as_they_were() {
+    let read = |name| std::fs::read_to_string(format!("tests/data/released/ef356f5/{name}")).unwrap();
+    let session = read("trainer-course-lesson-homework.session");
+    let mut marking = saved::restore(&session, State::new(Lang::En, true)).unwrap().teach.marking;
+    marking.set(&HomeworkTask::all(), true);
+    marking.collect("", &read("hand-in-student-1.txt"));
+    marking.judge_some();
+    judge_programs(&mut marking);
+    assert_eq!(marking.csv(Lang::En), read("faultline-homework.csv"));
+
+    marking.collect("", &code_with("next week", ""));
+    marking.judge_some();
+    let rows = marking.rows(Lang::En);
+    let marks = rows.iter().map(|(_, marks)| (solved(marks), given(marks)));
+    assert_eq!(Vec::from_iter(marks), [(1, 3), (2, 3), (3, 3), (3, 3), (0, 1)]);
+
+    let mut page = State::new(Lang::En, true);
+    follow(&mut page, read("homework-link.txt").trim().split_once('#').unwrap().1);
+    assert_eq!(page.learn.homework.tasks, marking.hand_ins()[0].tasks);
+}
+
+#[test]
 fn the_table_says_when_it_is_full() {
     let codes = (0..=MOST_HAND_INS)
         .map(|nth| Homework { name: nth.to_string(), ..Homework::default() }.code());
@@ -334,12 +363,15 @@ fn the_table_says_when_it_is_full() {
 
 #[test]
 fn two_tabs_lose_none_of_each_others_solutions() {
-    let (mut one, mut other) = (student("A"), student("A"));
-    let before = saved::save(&one);
+    let browser = saved::testing::Browser::default();
+    let (mut one, mut other) = (browser.open(), browser.open());
+    one.go(LINK);
+    other.go(LINK);
     break_it(&mut one);
     pick(&mut other, 0);
-    let both = saved::merge(&before, &saved::save(&other), &saved::save(&one));
-    let homework = saved::restore(&both, State::new(Lang::En, true)).unwrap().learn.homework;
+    other.save();
+    one.save();
+    let homework = browser.open().learn.homework.clone();
     assert!(homework.has_solved(BREAK) && homework.has_solved(FIX));
 }
 

@@ -23,6 +23,7 @@ use yew::prelude::*;
 use super::TeachMessage;
 use super::homework::view::{self as homework, trainer::Trainer};
 use crate::page::shell::place::Place;
+use crate::page::shell::progress::view::file_and_bin;
 use crate::page::shell::route::Route;
 use crate::page::state::message::Message;
 use crate::page::state::{Act, State};
@@ -43,6 +44,7 @@ const OWN_LESSONS: &str = "own-lessons";
 
 pub(crate) fn home(state: &State, act: &Callback<Act>) -> Html {
     let (lang, teach) = (state.lang, &state.teach);
+    let has_work = !(teach.own.is_empty() && teach.results.is_empty() && teach.marking.is_empty());
     let sections = [
         ("presenting", Text::new("In the room", "课堂上"), presenting::tips(state, act)),
         (
@@ -57,6 +59,11 @@ pub(crate) fn home(state: &State, act: &Callback<Act>) -> Html {
         ),
         ("homework", homework::TITLE, html! { <Trainer marking={teach.marking.clone()} /> }),
         ("results", Text::new("Results", "答题结果"), results::of_all_classes(state, act)),
+        (
+            "backup",
+            Text::new("Backup", "备份"),
+            html! { <div class="hub-card">{ file_and_bin(state, has_work) }</div> },
+        ),
     ];
     html! {
         <div class="hub teach">

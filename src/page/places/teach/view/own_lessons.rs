@@ -8,7 +8,6 @@ use super::{OWN_LESSONS, rehearsal, sending};
 use crate::page::places::code::run_lesson::view::MakeLesson;
 use crate::page::places::teach::TeachMessage;
 use crate::page::player::run::Run;
-use crate::page::shell::view::storage_warning::StorageWarning;
 use crate::page::state::message::Message;
 use crate::page::state::notice::Notice;
 use crate::page::state::{Act, CourseAct};
@@ -24,7 +23,6 @@ const GLOSS: Text = Text::new(
     "Stage an incident in the Playground, or write it down. Its lesson stays in this browser, and can join a course.",
     "在演练场重现你们的故障，或者直接写成一课。它保存在这个浏览器里，也可以排进课程。",
 );
-const REMEDY: Text = Text::new("Save each lesson as a file.", "请把每一课都保存为文件。");
 const WRITE: Text = Text::new("Write a lesson", "写一课");
 const MAKE: Text = Text::new("Make a lesson of your Playground run", "把演练场里的运行做成一课");
 const OPEN: Text = Text::new("Open lesson files", "打开课程文件");
@@ -60,31 +58,30 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new, run }: &OwnLessonsProps
         let lesson = find(id)?;
         Some(html! {
             <li class="hub-card">
-                <h3><Link to={rehearsal(id)}>{ lesson.title(lang) }</Link></h3>
+                <header>
+                    <h3><Link to={rehearsal(id)}>{ lesson.title(lang) }</Link></h3>
+                    { button(REMOVE, CourseAct::Remove(id)) }
+                </header>
                 <p>{ prose(lesson.teaser(lang)) }</p>
                 <footer>
                     { button(EDIT, CourseAct::Edit(id)) }
                     { download(SAVE.say(lang), format!("{}.script", lesson.title(lang)), &lesson.source) }
-                    { button(REMOVE, CourseAct::Remove(id)) }
                 </footer>
             </li>
         })
     };
     html! {
-        <>
-            if !ids.is_empty() { <StorageWarning remedy={REMEDY} /> }
-            <ul class="own-lessons">
-                { for ids.iter().filter_map(card) }
-                <li class="hub-card hub-empty">
-                    <p>{ GLOSS.say(lang) }</p>
-                    <div class="buttons-row">
-                        if let Some(run) = run.clone() { <MakeLesson {run} label={MAKE.say(lang)} kept={ids.clone()} /> }
-                        <button type="button" onclick={sending(&send, TeachMessage::Write)}>{ WRITE.say(lang) }</button>
-                        <label>{ OPEN.say(lang) }<input type="file" multiple=true onchange={keep_files(act.clone())} /></label>
-                    </div>
-                </li>
-            </ul>
-        </>
+        <ul class="own-lessons">
+            { for ids.iter().filter_map(card) }
+            <li class="hub-card hub-empty">
+                <p>{ GLOSS.say(lang) }</p>
+                <div class="buttons-row">
+                    if let Some(run) = run.clone() { <MakeLesson {run} label={MAKE.say(lang)} kept={ids.clone()} /> }
+                    <button type="button" onclick={sending(&send, TeachMessage::Write)}>{ WRITE.say(lang) }</button>
+                    <label>{ OPEN.say(lang) }<input type="file" multiple=true onchange={keep_files(act.clone())} /></label>
+                </div>
+            </li>
+        </ul>
     }
 }
 

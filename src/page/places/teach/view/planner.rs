@@ -142,6 +142,7 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Htm
                 </div>
             } else {
                 <CourseOutline name={YOURS} plan={plan.clone()} is_planned=true>
+                    <button type="button" class="link delete" onclick={set(Plan::default())}>{ CLEAR.say(lang) }</button>
                     <label class="field wide">{ TITLE.say(lang) }
                         <input type="text" maxlength={LONGEST_TITLE.to_string()} value={plan.title.clone()} oninput={name} />
                     </label>
@@ -150,7 +151,6 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Htm
                         <input type="number" min={LESSON_MINUTES.start().to_string()} max={LESSON_MINUTES.end().to_string()}
                             value={shown_minutes(plan)} placeholder={AUTOMATIC.say(lang)} onchange={pace} />
                     </label>
-                    <button type="button" class="link" onclick={set(Plan::default())}>{ CLEAR.say(lang) }</button>
                 </CourseOutline>
             }
         </div>

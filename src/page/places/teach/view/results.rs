@@ -7,14 +7,12 @@ use yew::prelude::*;
 use crate::page::places::teach::results::{
     Cohort, HEADS, ROWS_PER_SLIDE, Tally, cohorts, csv, hardest_first,
 };
-use crate::page::shell::view::storage_warning::StorageWarning;
 use crate::page::state::{Act, CourseAct, State};
 use crate::page::widgets::download::download;
 use crate::page::widgets::on_click;
 
 const PAGE: Text = Text::new("{} · page {} of {}", "{} · 第 {} 页，共 {} 页");
 const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");
-const REMEDY: Text = Text::new("Save the results as CSV.", "请把结果保存为 CSV。");
 const FORGET: Text = Text::new("Delete the results of all classes", "删除所有班次的结果");
 const NONE: Text = Text::new("No class has voted yet", "还没有班次投过票");
 const WILL_COME: Text = Text::new(
@@ -28,31 +26,21 @@ pub(super) fn of_all_classes(state: &State, act: &Callback<Act>) -> Html {
         if all.is_empty() {
             <div class="hub-card hub-empty"><h3>{ NONE.say(lang) }</h3><p>{ WILL_COME.say(lang) }</p></div>
         } else {
-            <StorageWarning remedy={REMEDY} />
-            <div class="hub-card">{ results(lang, all, &cohorts(all), None, act) }</div>
+            <div class="hub-card">
+                <button type="button" class="link delete" onclick={on_click(act, Act::Course(CourseAct::ForgetResults))}>{ FORGET.say(lang) }</button>
+                { results(lang, all, &cohorts(all), None) }
+            </div>
         }
     }
 }
 
 /// Draws the rows of the present class that belong on the shown slide.
-pub(super) fn on_slide(state: &State, act: &Callback<Act>) -> Html {
-    results(
-        state.lang,
-        &state.teach.results,
-        &[&state.teach.cohort],
-        Some(state.result_slide()),
-        act,
-    )
+pub(super) fn on_slide(state: &State) -> Html {
+    results(state.lang, &state.teach.results, &[&state.teach.cohort], Some(state.result_slide()))
 }
 
 /// Draws a table for each class: whole, or the rows of one slide. The file always has all rows.
-fn results(
-    lang: Lang,
-    results: &[Tally],
-    cohorts: &[&Cohort],
-    slide: Option<usize>,
-    act: &Callback<Act>,
-) -> Html {
+fn results(lang: Lang, results: &[Tally], cohorts: &[&Cohort], slide: Option<usize>) -> Html {
     let row = |tally: &Tally| {
         let mut cells = tally.row(lang);
         // Without a right answer, show what was chosen.
@@ -84,7 +72,6 @@ fn results(
             <div tabindex="0">{ for cohorts.iter().map(table) }</div>
             <p class="buttons-row">
                 { download(SAVE.say(lang), "faultline-results.csv".into(), &csv(results, cohorts, lang)) }
-                <button type="button" class="link" onclick={on_click(act, Act::Course(CourseAct::ForgetResults))}>{ FORGET.say(lang) }</button>
             </p>
         </div>
     }

@@ -23,7 +23,7 @@ pub(crate) fn slide(state: &State, slide: Slide, act: &Callback<Act>) -> Html {
         Slide::Exercise(exercise) if state.class.is_some() => {
             super::exercise::progress(state, exercise, act)
         }
-        Slide::Results => results::on_slide(state, act),
+        Slide::Results => results::on_slide(state),
         _ => course_content(
             lang,
             state.course(),

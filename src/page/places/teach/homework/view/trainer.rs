@@ -10,12 +10,13 @@ use yew::prelude::*;
 
 use super::judging::use_program_judge;
 use crate::page::places::learn::repair;
-use crate::page::places::teach::homework::marking::{Marking, NAME, SOLVED, TaskResult, solved};
+use crate::page::places::teach::homework::marking::{
+    Marking, NAME, SOLVED, TaskResult, given, solved,
+};
 use crate::page::places::teach::homework::{HomeworkMessage, HomeworkTask};
 use crate::page::places::teach::view::class::{link_for_others, links_are_local};
 use crate::page::shell::route::Route;
 use crate::page::shell::view::share::{COPY_OF, Copied, LOCAL};
-use crate::page::shell::view::storage_warning::StorageWarning;
 use crate::page::state::message::Message;
 use crate::page::widgets::busy;
 use crate::page::widgets::context::{use_lang, use_send};
@@ -42,7 +43,6 @@ const DROP: Text = Text::new("Drop files here, or choose them", "把文件拖到
 const JUDGING: Text = Text::new("Judging: {} to go…", "正在判定，还剩 {} 份……");
 const HAND_INS: Text = Text::new("Hand-ins", "已交的作业");
 const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");
-const REMEDY: Text = Text::new("Save the table as CSV.", "请把表格保存为 CSV。");
 const FORGET: Text = Text::new("Clear the table", "清空表格");
 
 #[derive(Properties, PartialEq)]
@@ -201,7 +201,7 @@ fn table(
         html! {
             <tr>
                 <th scope="row"><bdi>{ name.to_string() }</bdi></th>
-                <td>{ format!("{}/{}", solved(marks), marks.len()) }</td>
+                <td>{ format!("{}/{}", solved(marks), given(marks)) }</td>
                 { for marks.iter().map(|mark| cell(nth, mark)) }
             </tr>
         }
@@ -210,7 +210,7 @@ fn table(
     let heads = heads.into_iter().chain(marking.columns().into_iter().map(|task| task.title(lang)));
     (!rows.is_empty() || !marking.troubles.is_empty()).then(|| html! {
         <div class="hub-card results marks">
-            <StorageWarning remedy={REMEDY} />
+            <button type="button" class="link delete" onclick={send.reform(|_| HomeworkMessage::ForgetMarks)}>{ FORGET.say(lang) }</button>
             <div tabindex="0">
                 <table>
                     <caption>{ labelled(lang, HAND_INS.say(lang), &rows.len().to_string()) }</caption>
@@ -220,7 +220,6 @@ fn table(
             </div>
             <p class="buttons-row">
                 if is_complete { { download(SAVE.say(lang), "faultline-homework.csv".into(), &marking.csv(lang)) } }
-                <button type="button" class="link" onclick={send.reform(|_| HomeworkMessage::ForgetMarks)}>{ FORGET.say(lang) }</button>
             </p>
         </div>
     })
