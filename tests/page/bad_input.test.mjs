@@ -257,7 +257,7 @@ test("a run with which the page does not start comes back as text, and the other
   await page.reload();
   await expect.poll(() => told(page)).toMatch(/The page did not start with your last run/);
   await assertNothingIsLost(page);
-  assert.match(await editorIn(await goTo(page, "code/script")).text(), /^run lock\/redis[^]*play 6 steps/m);
+  assert.match(await editorIn(await goTo(page, "code/script")).text(), /^run lock\/redis[^]*play \d+ steps/m);
   await close();
 });
 

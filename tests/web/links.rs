@@ -69,7 +69,7 @@ async fn a_link_that_is_cut_off_or_damaged_loses_nothing() {
 
 #[wasm_bindgen_test]
 async fn an_enormous_link_loses_nothing() {
-    let link = shared().await + &"A".repeat(1_000_000);
+    let link = shared().await.replacen("run-", &format!("run-{}", "A".repeat(1_000_000)), 1);
     is_refused(&link, "larger than 256 KiB: share a shorter run").await;
 }
 

@@ -6,6 +6,8 @@
 //! | `run-…/versus/KIND/run-…` | the second run above the first |
 //! | `run-…/why/STEP/LAW` | the answer to Why? at a step |
 //!
+//! A run may have its step and its draft before the picture: see `run_link`.
+//!
 //! The address bar has `ROUTE/with/LINK`. A browser that has the run, as after a reload or Back, shows the picture over
 //! it. Any other opens the link.
 

@@ -9,6 +9,7 @@ pub(crate) mod layer;
 pub(crate) mod opening;
 pub(crate) mod place;
 pub(crate) mod route;
+pub(crate) mod run_link;
 pub mod saved;
 pub mod scripts;
 pub(crate) mod view;

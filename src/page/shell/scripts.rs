@@ -1,11 +1,12 @@
 //! Runs as scripts and links.
 
-use faultline_engine::link::{self, End};
+use faultline_engine::link::{self, End, LinkError};
 use faultline_engine::script::{Found, Halt, MOST_BYTES, Performance, Script, ScriptError, Unmet};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{MoveError, PlayError, Timeline};
 use faultline_lessons::Lesson;
 
+use super::run_link::{follow_suffix, split_suffix};
 use crate::page::player::run::Run;
 use crate::page::player::say;
 
@@ -33,22 +34,32 @@ pub fn whole(run: &Timeline) -> String {
     Script::new(run.setup().clone(), run.rules().to_vec(), run.moves(run.len())).to_string()
 }
 
-/// Returns the script and the `End` for a link to `run`. An unchanged run gives its original
-/// script, with comments. Any other run gives a generated script up to the current step.
+/// Returns the script and the `End` of `run`. An unchanged run gives its original script, with
+/// comments. Any other run gives a generated script up to the current step.
 pub fn shared(run: &Run) -> (String, End) {
-    let now = run.look();
-    let Some(own) = run.script() else { return (text(&now), End::of(&now)) };
+    shared_at(run, &run.look())
+}
+
+/// Returns what [`shared`] would if `run` stood where its copy `now` stands.
+pub(super) fn shared_at(run: &Run, now: &Timeline) -> (String, End) {
+    as_written(run, now).unwrap_or_else(|| {
+        let mut script = Script::of(now, "");
+        if let Some(own) = run.script() {
+            script.title = own.script.title.clone();
+            script.task.text = own.script.task.text.clone();
+        }
+        (script.to_string(), End::of(now))
+    })
+}
+
+/// Returns the user's own script and its `End`, if it leads to `now` or is an unchanged lesson.
+pub(super) fn as_written(run: &Run, now: &Timeline) -> Option<(String, End)> {
+    let own = run.script()?;
     let is_lesson = run.lesson_state().is_some_and(|lesson_state| lesson_state.is_on_its_way());
     let written = own.script.play().timeline;
     // A restored run's origin does not know whether the run was changed before the reload.
-    let is_as_written = run.origin.is_some() && text(&written) == text(&now);
-    if is_lesson || is_as_written {
-        return (own.source.to_string(), End::of(&written));
-    }
-    let mut script = Script::of(&now, "");
-    script.title = own.script.title.clone();
-    script.task.text = own.script.task.text.clone();
-    (script.to_string(), End::of(&now))
+    let is_as_written = run.origin.is_some() && text(&written) == text(now);
+    (is_lesson || is_as_written).then(|| (own.source.to_string(), End::of(&written)))
 }
 
 /// Reads a script without running it.
@@ -134,7 +145,8 @@ pub enum Linked {
 
 /// Opens a link, or what can be read of it.
 pub fn open_link(lang: Lang, fragment: &str) -> Result<Linked, String> {
-    let shared = link::unpack(fragment).map_err(|error| narrate::link_error(lang, &error))?;
+    let (packed, suffix) = split_suffix(fragment);
+    let shared = link::unpack(packed).map_err(|error| narrate::link_error(lang, &error))?;
     let lesson = match Lesson::new("", shared.text.clone()) {
         Ok(lesson) => lesson,
         Err(errors) => {
@@ -151,13 +163,16 @@ pub fn open_link(lang: Lang, fragment: &str) -> Result<Linked, String> {
     let Performance { timeline, error, .. } = lesson.script.play();
     let differs = shared.end.differs_from(&timeline);
     let differs = differs.then(|| LINK_DIFFERS.say(lang).to_owned());
-    if let Some(halt) = error {
-        return Ok(Linked::Run(Run::new(timeline), Some(halted(&halt))));
-    }
-    Ok(match Run::of_script(lesson, timeline) {
-        Ok(run) => Linked::Run(run, differs),
-        Err(halt) => Linked::Text(shared.text.clone(), halted(&halt)),
-    })
+    let (mut run, trouble) = match error {
+        Some(halt) => (Run::new(timeline), Some(halted(&halt))),
+        None => match Run::of_script(lesson, timeline) {
+            Ok(run) => (run, differs),
+            Err(halt) => return Ok(Linked::Text(shared.text.clone(), halted(&halt))),
+        },
+    };
+    let is_cut_off = follow_suffix(&mut run, suffix).is_none();
+    let cut_off = is_cut_off.then(|| narrate::link_error(lang, &LinkError::Truncated));
+    Ok(Linked::Run(run, trouble.or(cut_off)))
 }
 
 #[cfg(test)]

@@ -359,7 +359,7 @@ fn FixRows(MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps) 
 #[component]
 pub(crate) fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
     let lang = shown.lang;
-    // Link to the last step, because a link ends at the playhead and faults may come after it.
+    // A map does not depend on the playhead.
     let whole = use_memo(shown.run.clone(), Run::copy_at_last_step);
     let mut link = use_link(&whole);
     if let ShareLink::Made(link) = &mut link {

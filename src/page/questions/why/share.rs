@@ -92,7 +92,11 @@ pub(crate) struct ShareWhyProps {
 #[component]
 pub(crate) fn ShareWhy(ShareWhyProps { why }: &ShareWhyProps) -> Html {
     let (lang, title) = (why.lang, COPY_REPORT.say(why.lang));
-    let whole = use_memo((), |()| why.shown.copy_at_last_step());
+    let whole = use_memo((), |()| {
+        let mut whole = why.shown.copy_at_last_step();
+        whole.draft.clone_from(&why.shown.draft);
+        whole
+    });
     let mut link = use_link(&whole);
     let picture = |format| Export::Picture(format, "why", why.picture());
     let exports = use_exports(lang, &PICTURES, &picture);

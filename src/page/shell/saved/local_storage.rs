@@ -111,7 +111,7 @@ fn after_failure(failed: &str) -> State {
         }
         link => {
             mark_opening("");
-            unpack(link).ok().map(|shared| shared.text)
+            unpack(link.split('/').next().unwrap_or(link)).ok().map(|shared| shared.text)
         }
     };
     let state = last_visit();

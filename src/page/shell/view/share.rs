@@ -22,6 +22,7 @@ use crate::page::player::view::board::BoardProps;
 use crate::page::questions::why;
 use crate::page::questions::why::share::COPY_REPORT;
 use crate::page::shell::route::Route;
+use crate::page::shell::run_link::RunLink;
 use crate::page::shell::scripts;
 use crate::page::widgets::browser;
 use crate::page::widgets::context::use_lang;
@@ -314,9 +315,8 @@ pub(crate) fn use_link(run: &Run) -> ShareLink {
         move |run| {
             let run = run.clone();
             crate::page::widgets::busy::spawn(async move {
-                let (text, end) = scripts::shared(&run);
-                let deflated = browser::deflate(&text).await.ok();
-                let link = scripts::link(&text, deflated, &end);
+                let link = RunLink::of(&run);
+                let link = link.fragment(browser::deflate(&link.script).await.ok());
                 let made = |link: String| ShareLink::Made(link_for_others(&link));
                 set.set(link.map_or(ShareLink::TooLong, made));
             });
