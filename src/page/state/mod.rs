@@ -357,8 +357,7 @@ impl State {
     }
 
     pub(crate) fn has_run_to_share(&self) -> bool {
-        let is_in_editor = matches!(self.screen.place, Place::Code(_)) && self.shows_own_run();
-        !self.screen.is_home || is_in_editor || self.rush_shown().is_some()
+        !self.screen.is_home || self.shared_answer().is_some() || self.rush_shown().is_some()
     }
 
     fn speak(&mut self, lang: Lang) {

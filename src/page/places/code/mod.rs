@@ -7,6 +7,7 @@ mod examples;
 pub(crate) mod own;
 pub(crate) mod run_lesson;
 pub(crate) mod saved;
+pub(crate) mod share;
 #[cfg(test)]
 mod tests;
 mod texts;

@@ -1,19 +1,20 @@
 use faultline_engine::Script;
 use faultline_engine::link::End;
 use faultline_engine::words::Lang;
+use faultline_engine::words::report::incident_report;
 use faultline_lab::runner::Runner;
 use faultline_lab::sheet;
+use faultline_lessons::levels;
 
 use super::examples::examples;
 use super::*;
 use crate::page::player::untested;
 use crate::page::shell::route::Route;
+use crate::page::shell::run_link::tests::{received, shows};
 use crate::page::shell::saved::{restore, save};
 use crate::page::shell::scripts;
-use crate::page::shell::view::app::{App, AppProps};
 use crate::page::state::message::Message;
 use crate::page::state::{LabAct, OpenRun};
-use crate::page::widgets::written;
 
 const GRID: &str = "lab-table";
 const OLDER: &str = "about an earlier text";
@@ -73,7 +74,12 @@ impl CodePage {
     }
 
     fn shows(&self, words: &str) -> bool {
-        written::<App>(AppProps { state: self.state.clone(), size: (0, 0) }).contains(words)
+        shows(&self.state, words)
+    }
+
+    /// Returns the run of Share's link, report and pictures.
+    fn shared(&self) -> Run {
+        self.state.shared_answer().unwrap().run(Lang::En)
     }
 }
 
@@ -166,6 +172,35 @@ fn why_explains_the_run_that_was_found_in_the_player() {
     assert!(!page.state.screen.is_home && page.state.asked_why().is_some());
     page.go_to(Editor::Python);
     assert!(page.shows("It breaks"));
+}
+
+#[test]
+fn share_beside_an_answer_has_the_run_that_breaks_and_tells_of_later_edits() {
+    const EDITED: &str = "the link has the earlier text";
+    let mut page = CodePage::at(Editor::Python);
+    assert!(!page.state.has_run_to_share());
+    page.act(Act::Code(NO_KEY.into()));
+    page.press(CodeMessage::Ask);
+    page.act(Act::Dialog(Some(Dialog::Share)));
+    assert!(page.shows("It breaks") && page.shows("share-link") && !page.shows(EDITED));
+    assert!(shows(&received(&page.shared()), "Order 42 charged twice"));
+    assert!(incident_report(Lang::En, &page.shared().look()).contains("charged twice"));
+    page.act(Act::Code(format!("{NO_KEY}# later\n")));
+    assert!(page.shows(EDITED));
+}
+
+#[test]
+fn share_beside_a_grid_or_the_checks_of_a_transfer_has_a_run_that_breaks() {
+    let breaks = |page: &CodePage| !received(&page.shared()).run().look().broken().is_empty();
+    let mut page = CodePage::at(Editor::Sql);
+    page.press(CodeMessage::Ask);
+    assert!(breaks(&page));
+
+    page.go_to(Editor::Python);
+    page.act(Act::Code(levels::find("two-phase").unwrap().start.into()));
+    page.press(CodeMessage::Ask);
+    page.state.answer_checks();
+    assert!(breaks(&page));
 }
 
 #[test]

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::help::{GlossaryList, HELP, help};
 use super::share::{SHARE, SharePanel};
 use crate::page::places::code::run_lesson::view::MakeLesson;
+use crate::page::places::code::share::ShareAnswer;
 use crate::page::places::playground::rush;
 use crate::page::places::teach::view::agenda::{GO_TO, course_choice, slide_list};
 use crate::page::places::teach::view::class::{self, Invitation};
@@ -35,6 +36,9 @@ fn modal(state: &State, dialog: Dialog, act: &Callback<Act>) -> Html {
         Dialog::Glossary => (GLOSSARY_TITLE.say(lang), html! { <GlossaryList {lang} /> }),
         Dialog::Share if let Some(shown) = state.rush_shown() => {
             (SHARE.say(lang), rush::view::share(shown, lang))
+        }
+        Dialog::Share if let Some(answer) = state.shared_answer() => {
+            (SHARE.say(lang), html! { <ShareAnswer {answer} /> })
         }
         Dialog::Share if let Some(shown) = state.weak_spots.shown.clone() => {
             (SHARE.say(lang), html! { <ShareMap {shown} /> })

@@ -3,8 +3,9 @@
 use faultline_engine::BranchId;
 use faultline_engine::catalog::Setup;
 use faultline_lab::ask::Shown;
+use faultline_lab::sheet::{Block, Tone};
 
-use super::{Run, State};
+use super::{Lab, Run, State};
 use crate::page::player::say;
 use crate::page::shell::scripts;
 
@@ -34,6 +35,22 @@ impl OpenBranch {
     pub(super) fn is_shown_by(&self, run: &Run) -> bool {
         let now = run.look();
         self.run.is(run) && self.branch == now.current() && self.setup == *now.setup()
+    }
+}
+
+impl Lab {
+    /// Returns the script and the step of the search's finding, or else of the first of a grid's worst cells.
+    pub(crate) fn worst_run(&self) -> Option<(String, usize)> {
+        let rows = self.sheet.as_ref()?.blocks.iter().flat_map(|block| match block {
+            Block::Table(_, rows) => &rows[..],
+            _ => &[],
+        });
+        let cells =
+            rows.flat_map(|row| &row.cells).filter_map(|cell| Some((cell.tone, cell.place?)));
+        let worst =
+            cells.min_by_key(|(tone, place)| (*tone != Tone::Bad, *tone != Tone::Open, place.run));
+        let place = if self.visited { self.place } else { worst?.1 };
+        Some((self.slots.get(place.run as usize)?.shown.script.clone(), place.step as usize))
     }
 }
 

@@ -29,7 +29,7 @@ impl Editor {
         }
     }
 
-    pub(super) fn main_button(self, lang: Lang) -> &'static str {
+    pub(crate) fn main_button(self, lang: Lang) -> &'static str {
         match self {
             Editor::Sql => Text::new("Try every order", "尝试所有执行顺序").say(lang),
             Editor::Python => FIND_BREAK.say(lang),

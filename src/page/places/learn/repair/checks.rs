@@ -75,6 +75,11 @@ impl State {
         self.checks.of(owner).filter(|program| !program.is_lost)
     }
 
+    /// Returns the script of the run that the checks on the screen have found.
+    pub(crate) fn checked_run(&self) -> Option<&str> {
+        self.checked_program()?.report.run.as_deref()
+    }
+
     /// Requests the checks of the submitted text on the screen, unless it has an answer.
     #[inline(never)]
     pub(crate) fn ask_for_checks(&mut self) {
