@@ -59,10 +59,10 @@ impl LessonState {
         Some(self.vote_id(&self.names.get(page.checked_sub(1)?)?.question))
     }
 
-    /// Returns the id of a class's vote: `name`, prefixed with the lesson's name.
+    /// Returns the id of a class's vote: `name`, prefixed with the lesson's id. A script that is not kept has only its title.
     pub fn vote_id(&self, name: &str) -> String {
         let lesson = self.lesson();
-        format!("{}/{name}", if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id })
+        format!("{}/{name}", if lesson.id.is_empty() { lesson.title(Lang::En) } else { lesson.id })
     }
 
     /// Names the choices of a page's question, in the order in which they are offered.

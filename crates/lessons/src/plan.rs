@@ -190,6 +190,16 @@ impl Plan {
         self.lessons.iter().position(|id| *id == lesson.id).map(|at| at + 1)
     }
 
+    /// Lists the lessons without the slides of text.
+    pub fn taught(&self) -> impl Iterator<Item = &'static Arc<Lesson>> {
+        self.lessons.iter().filter_map(|id| find(id)).filter(|lesson| !lesson.is_text())
+    }
+
+    /// Returns a lesson's number among the [taught](Plan::taught) ones, from 1.
+    pub fn taught_number(&self, lesson: &Lesson) -> Option<usize> {
+        self.taught().position(|taught| taught.id == lesson.id).map(|at| at + 1)
+    }
+
     /// Returns the course's next lesson, or `None` after the last.
     pub fn after(&self, lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
         find(self.lessons.get(self.number(lesson)?)?)
@@ -205,10 +215,7 @@ impl Plan {
 
     /// Lists the lessons that end with advice for one's own system.
     pub fn advising(&self) -> impl Iterator<Item = &'static Arc<Lesson>> {
-        self.lessons
-            .iter()
-            .filter_map(|id| find(id))
-            .filter(|lesson| !lesson.is_introduction() && !lesson.is_text())
+        self.taught().filter(|lesson| !lesson.is_introduction())
     }
 
     pub fn slides_after(&self, lesson: &Lesson) -> Vec<Slide> {

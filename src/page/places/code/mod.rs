@@ -36,6 +36,8 @@ pub(crate) struct Editors {
     answers: [Option<EditorAnswer>; 3],
     /// The run whose Python program is to be cured.
     exercise: Option<Run>,
+    /// The id of the lesson that the script editor's text comes from. See [`State::edited_lesson`].
+    pub(crate) edited_lesson: Option<&'static str>,
     /// A link to open once its SQL parser or interpreter has loaded.
     pub(crate) waiting_link: Option<String>,
 }
@@ -56,6 +58,8 @@ pub(crate) enum CodeMessage {
     /// Show the run in the player.
     Watch(Opened),
     LeaveExercise,
+    /// Have Keep add the script as a new lesson, and spare the one that it comes from.
+    EditAsNewLesson,
     /// Open the twin of the current run in its editor, and keep what was typed there.
     EditTwin,
     DefaultSettings(Editor),
@@ -125,6 +129,7 @@ impl State {
             CodeMessage::Watch(opened) => self.watch(&opened),
             CodeMessage::OpenLesson(text) => self.open_lesson_of_run(text),
             CodeMessage::Present => self.present_script(),
+            CodeMessage::EditAsNewLesson => self.editors.edited_lesson = None,
             CodeMessage::LeaveExercise => self.editors.exercise = None,
         }
     }

@@ -1,6 +1,7 @@
 //! The saved state of Your code. Typed texts have their own records, and sheets are recomputed.
 
 use serde::{Deserialize, Serialize};
+use xxhash_rust::xxh3::xxh3_64;
 
 use super::EditorAnswer;
 use super::twin::read_settings;
@@ -16,6 +17,14 @@ pub(crate) struct SavedEditors {
     exercise: Option<usize>,
     #[serde(default)]
     settings: [Vec<String>; 3],
+    /// The id of the lesson that is being edited, and a checksum of the script editor's text. After a merge, the
+    /// editor may open with another tab's text, which must not replace that lesson.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    edited_lesson: Option<(String, u32)>,
+}
+
+fn script_checksum(state: &State) -> u32 {
+    xxh3_64(state.text_in(Editor::Script).as_bytes()) as u32
 }
 
 impl SavedEditors {
@@ -38,6 +47,9 @@ impl SavedEditors {
                 .map(|settings| settings.iter().map(ToString::to_string).collect()),
             answers: Editor::ALL.map(answer),
             exercise: state.editors.exercise.as_ref().and_then(|run| state.index_of(run)),
+            edited_lesson: state
+                .edited_lesson()
+                .map(|lesson| (lesson.id.into(), script_checksum(state))),
         };
         (saved != SavedEditors::default()).then_some(saved)
     }
@@ -58,6 +70,9 @@ impl SavedEditors {
         state.editors.copies = self.copies;
         state.editors.answers = self.answers.map(|saved| saved.and_then(answer));
         state.editors.exercise = self.exercise.and_then(run);
+        let edited = self.edited_lesson.filter(|(_, checksum)| *checksum == script_checksum(state));
+        state.editors.edited_lesson =
+            edited.and_then(|(id, _)| Some(faultline_lessons::find(&id)?.id));
         state.show_answer();
     }
 }

@@ -81,7 +81,10 @@ impl State {
         let typed = match editor {
             Dialog::Sql => &mut self.editors.sql,
             Dialog::Program => &mut self.code,
-            _ => &mut self.draft,
+            _ => {
+                self.editors.edited_lesson = None;
+                &mut self.draft
+            }
         };
         let Some(old) = std::mem::replace(typed, text) else { return };
         let mut kept = self.teach.own.iter().filter_map(|id| faultline_lessons::find(id));
@@ -105,9 +108,15 @@ impl State {
         // Keep the exercise when editing a run that a search has found for the user's cure.
         let is_to_cure = run.script_to_cure().is_some();
         if editor == Editor::Python && (is_to_cure || run.place != self.screen.place) {
-            self.editors.exercise = is_to_cure.then_some(run);
+            self.editors.exercise = is_to_cure.then(|| run.clone());
         }
         self.copy_into(editor, text);
+        if editor == Editor::Script
+            && let Some(lesson) = run.script().filter(|lesson| !lesson.id.is_empty())
+            && lesson.source.trim() == self.text_in(editor).trim()
+        {
+            self.editors.edited_lesson = Some(lesson.id);
+        }
         if editor == Editor::Script
             && !is_answered
             && let Ok(opened) = Opened::new(editor, self.lang, self.text_in(editor), &[])

@@ -77,6 +77,16 @@ impl State {
         self.learn.scores.retain(|(id, ..)| is_other(id));
     }
 
+    /// Moves the stop, the answers, the score and the tick of an edited lesson to its new id.
+    pub(crate) fn move_progress(&mut self, old: &str, new: &str) {
+        let stops = self.learn.stops.0.iter_mut().map(|stop| &mut stop.id);
+        let answers = self.learn.answers.iter_mut().map(|(id, _)| id);
+        let scores = self.learn.scores.iter_mut().map(|(id, ..)| id);
+        for id in stops.chain(answers).chain(scores).chain(&mut self.done).filter(|id| *id == old) {
+            new.clone_into(id);
+        }
+    }
+
     /// Returns whether the open lesson belongs to the course that the learner follows.
     pub(crate) fn follows_course(&self) -> bool {
         self.run()

@@ -16,13 +16,13 @@ use super::results::{ROWS_PER_SLIDE, hardest_first};
 use super::turning::{Item, SlidePosition};
 use crate::page::places::learn::progress_file::is_progress;
 use crate::page::player::say;
-use crate::page::shell::place::Place;
+use crate::page::shell::place::{Editor, Place};
 use crate::page::shell::route::Route;
 use crate::page::shell::scripts;
 use crate::page::state::notice::Notice;
 use crate::page::state::{Dialog, DisplayMode, State};
 
-/// The separator before the title and before each of the trainer's own lessons in a course's link.
+/// The separator before the minutes, the title and each of the trainer's own lessons in a course's link.
 const WITH: char = '~';
 
 const TITLE: Text = Text::new("How payment systems lose money", "支付系统是怎样丢钱的");
@@ -34,7 +34,7 @@ const NO_LESSON: Text = Text::new(
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CourseAct {
-    /// Add a script to the trainer's own lessons, replacing any lesson with the same title.
+    /// Add a script to the trainer's own lessons, or replace the lesson that is being edited.
     Keep(String),
     Remove(&'static str),
     /// Put a lesson's text into the editor.
@@ -51,6 +51,8 @@ pub(super) const LESSON_MINUTES: RangeInclusive<usize> = 5..=90;
 pub(super) const LONGEST_TITLE: usize = 80;
 /// The prefix of the title in a course's link.
 const TITLED: &str = "title-";
+/// The prefix of the minutes for each lesson in a course's link. Released links lack them.
+const TIMED: &str = "minutes-";
 
 /// Sets the plan's minutes per lesson, clamped to `LESSON_MINUTES` unless they are `AS_NEEDED`.
 pub(crate) fn paced(plan: Plan, minutes: usize) -> Plan {
@@ -94,9 +96,9 @@ pub(super) fn agenda(plan: &Plan, lang: Lang) -> Vec<AgendaRow> {
     rows
 }
 
-/// Builds a course's link, including its title and the trainer's own lessons, each compressed by `deflate`.
+/// Builds a course's link, including its minutes, its title and the trainer's own lessons, each compressed by `deflate`.
 pub(crate) fn course_link(plan: &Plan, mut deflate: impl FnMut(&str) -> Vec<u8>) -> String {
-    let mut link = plan.link();
+    let mut link = format!("{}{WITH}{TIMED}{}", plan.link(), plan.minutes);
     let title = plan.title.trim();
     link.extend(
         (!title.is_empty()).then(|| format!("{WITH}{TITLED}{}", URL_SAFE_NO_PAD.encode(title))),
@@ -119,11 +121,7 @@ impl State {
             }
             CourseAct::Keep(text) => self.keep(text),
             CourseAct::Remove(id) => self.replace_lesson(id, None),
-            CourseAct::Edit(id) => {
-                let text = faultline_lessons::find(id).map(|it| it.source.to_string());
-                self.swap_text(Dialog::Script, text.unwrap_or_default());
-                self.open_dialog(Dialog::Script);
-            }
+            CourseAct::Edit(id) => self.edit_lesson(id),
             CourseAct::Plan(plan) => {
                 self.teach.planned = plan.clone();
                 self.plan = plan;
@@ -194,22 +192,21 @@ impl State {
 
     /// Adds `text` to the trainer's own lessons, or opens it in the editor if it has a mistake.
     fn keep(&mut self, text: String) {
+        // A text area changes the line ends. Any other text comes from a file.
+        let is_edited = self.text_in(Editor::Script).lines().eq(text.lines());
         let lesson = match check(self.lang, &text) {
             Ok(lesson) => lesson,
             Err(why) => {
-                self.swap_text(Dialog::Script, text);
+                if !is_edited {
+                    self.swap_text(Dialog::Script, text);
+                }
                 self.open_dialog(Dialog::Script);
                 self.notice = Some(Notice::Plain(why));
                 return;
             }
         };
-        let is_older = |id: &&str| {
-            *id != lesson.id
-                && faultline_lessons::find(id)
-                    .is_some_and(|it| it.script.title.own == lesson.script.title.own)
-        };
-        if let Some(older) = self.teach.own.iter().copied().find(is_older) {
-            self.replace_lesson(older, Some(lesson.id));
+        if is_edited {
+            self.keep_edited(lesson);
         }
         self.keep_own_lesson(lesson);
         self.go_home(Place::Teach);
@@ -229,17 +226,6 @@ impl State {
         }
     }
 
-    /// Opens the trainer's copy of a lesson in the editor, or else the lesson itself. Only Keep makes a copy.
-    pub(super) fn copy_lesson(&mut self, id: &str) {
-        let Some(lesson) = faultline_lessons::find(id) else { return };
-        let has_title = |own: &&str| {
-            faultline_lessons::find(own)
-                .is_some_and(|own| own.script.title.own == lesson.script.title.own)
-        };
-        let copy = self.teach.own.iter().copied().find(has_title);
-        self.in_course(CourseAct::Edit(copy.unwrap_or(lesson.id)));
-    }
-
     pub(in crate::page) fn keep_own_lesson(&mut self, lesson: &Lesson) {
         if !self.teach.own.contains(&lesson.id) {
             self.teach.own.push(lesson.id);
@@ -248,7 +234,7 @@ impl State {
 
     /// Replaces lesson `old` by `new`, or removes it, in the trainer's list and all courses. The
     /// editor still offers the old text.
-    fn replace_lesson(&mut self, old: &str, new: Option<&'static str>) {
+    pub(super) fn replace_lesson(&mut self, old: &str, new: Option<&'static str>) {
         let Teach { own, planned, presented, .. } = &mut self.teach;
         for ids in [own, &mut planned.lessons, &mut presented.lessons, &mut self.plan.lessons] {
             let new = new.filter(|new| !ids.contains(new));
@@ -262,12 +248,16 @@ impl State {
     pub(crate) fn open_course(&mut self, fragment: &str) -> bool {
         let fragment = fragment.replace("%7E", "~").replace("%7e", "~");
         let (ids, texts) = fragment.split_once(WITH).unwrap_or((&fragment, ""));
-        let (mut trouble, mut title) = (None, String::new());
+        let (mut trouble, mut title, mut minutes) = (None, String::new(), None);
         let texts = if Plan::is_link(ids) { texts } else { "" };
         for packed in texts.split_terminator(WITH) {
             if let Some(own) = packed.strip_prefix(TITLED) {
                 let own = String::from_utf8(URL_SAFE_NO_PAD.decode(own).unwrap_or_default());
                 title = own.unwrap_or_default().chars().take(LONGEST_TITLE).collect();
+                continue;
+            }
+            if let Some(number) = packed.strip_prefix(TIMED) {
+                minutes = number.parse().ok();
                 continue;
             }
             let lesson = match link::unpack(packed) {
@@ -280,11 +270,13 @@ impl State {
             }
         }
         let plan = Plan::linked(ids).map(|plan| Plan { title, ..plan });
-        if let Some(plan) = &plan {
-            let presents = self.guise == DisplayMode::Presented;
-            self.begin_course(if presents { self.teach.timed(plan.clone()) } else { plan.clone() });
-        }
         let is_course = plan.is_some() || trouble.is_some();
+        if let Some(plan) = plan {
+            self.begin_course(match minutes {
+                Some(minutes) => paced(plan, minutes),
+                None => self.teach.timed(plan),
+            });
+        }
         self.notice = trouble.or(self.notice.take());
         is_course
     }

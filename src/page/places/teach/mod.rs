@@ -3,6 +3,7 @@
 pub mod class;
 pub(crate) mod countdown;
 pub(crate) mod course;
+mod editing;
 pub(crate) mod exercise;
 pub(crate) mod goal;
 pub(crate) mod homework;
@@ -63,7 +64,7 @@ pub(crate) struct Teach {
 }
 
 impl Teach {
-    /// Gives `linked` the timing of the trainer's own or a built-in course with the same lessons.
+    /// Gives `linked`, whose link has no minutes, the timing of the trainer's own or a built-in course with the same lessons.
     pub(crate) fn timed(&self, linked: Plan) -> Plan {
         let mut known =
             [self.planned.clone()].into_iter().chain(course::built_in().map(|(_, ready)| ready));
@@ -128,7 +129,7 @@ impl State {
             TeachMessage::ShiftCountdown(is_longer) => self.shift_countdown(is_longer),
             TeachMessage::Title(title) => self.teach.planned.title = title,
             TeachMessage::AddSlide(title, text) => self.add_slide(&title, &text),
-            TeachMessage::Copy(id) => self.copy_lesson(id),
+            TeachMessage::Copy(id) => self.edit_lesson(id),
             TeachMessage::Write => {
                 self.swap_text(Dialog::Script, FIRST_DRAFT.say(self.lang).into());
                 self.open_dialog(Dialog::Script);

@@ -10,7 +10,9 @@ use super::class::Stage;
 use super::course::{built_in, course_link};
 use super::results::hardest_first;
 use super::speaker::prompt;
-use crate::page::shell::place::Place;
+use crate::page::places::code::CodeMessage;
+use crate::page::shell::place::{Editor, Place};
+use crate::page::shell::run_link::tests::shows;
 use crate::page::shell::saved;
 use crate::page::state::message::Message;
 use crate::page::state::notice::Notice;
@@ -29,6 +31,25 @@ fn with_own_lesson() -> State {
         Plan { lessons: [BUILT_IN[0].1, &page.teach.own].concat(), minutes: 15, ..Plan::default() };
     page.act(Act::Course(CourseAct::Plan(plan)));
     page
+}
+
+/// Presses Keep under Teach.
+fn keep(page: &mut State) {
+    page.act(Act::Course(CourseAct::Keep(page.text_in(Editor::Script).into())));
+}
+
+fn retype(page: &mut State, old: &str, new: &str) {
+    page.act(Editor::Script.write(page.text_in(Editor::Script).replace(old, new)));
+}
+
+fn edit(page: &mut State, id: &'static str, old: &str, new: &str) {
+    page.act(Act::Course(CourseAct::Edit(id)));
+    retype(page, old, new);
+    keep(page);
+}
+
+fn sources(ids: &[&str]) -> Vec<String> {
+    ids.iter().map(|id| faultline_lessons::find(id).unwrap().source.to_string()).collect()
 }
 
 #[test]
@@ -88,7 +109,7 @@ fn a_link_to_a_course_brings_its_own_lessons_along() {
 fn a_new_version_of_a_lesson_takes_its_place_and_the_old_text_is_kept() {
     let mut page = with_own_lesson();
     let old = page.teach.own[0];
-    page.act(Act::Course(CourseAct::Keep(MINE.replace("Two.", "The end."))));
+    edit(&mut page, old, "Two.", "The end.");
     assert!(
         page.teach.own.len() == 1
             && page.teach.own[0] != old
@@ -358,18 +379,111 @@ fn a_courses_title_and_slides_of_text_go_with_its_link_and_are_presented() {
 }
 
 #[test]
-fn every_built_in_lesson_can_be_copied_and_a_second_press_keeps_the_changed_copy() {
+fn every_built_in_lesson_can_be_copied_and_each_press_makes_another_copy() {
     let mut page = State::new(Lang::En, true);
     for lesson in faultline_lessons::LESSONS.iter() {
         page.update(Message::Teach(TeachMessage::Copy(lesson.id)));
         assert_eq!(page.draft.as_deref(), Some(&*lesson.source));
         assert!(faultline_lessons::own::adopt(&lesson.source).is_ok(), "{}", lesson.id);
     }
-    page.update(Message::Teach(TeachMessage::Copy("double-spend")));
-    let changed = page.draft.clone().unwrap().replace("Alice", "Our customer");
-    page.act(Act::Course(CourseAct::Keep(changed.clone())));
-    page.update(Message::Teach(TeachMessage::Copy("double-spend")));
-    assert_eq!((page.draft, page.teach.own.len()), (Some(changed), 1));
+    for name in ["Our customer", "Carol"] {
+        page.update(Message::Teach(TeachMessage::Copy("double-spend")));
+        retype(&mut page, "Alice", name);
+        keep(&mut page);
+    }
+    let copies = sources(&page.teach.own);
+    assert!(copies[0].contains("Our customer") && copies[1].contains("Carol"));
+}
+
+#[test]
+fn editing_one_of_two_slides_with_the_same_heading_changes_that_one_also_in_the_course() {
+    let mut page = State::new(Lang::En, true);
+    for text in ["First.", "Second."] {
+        page.update(Message::Teach(TeachMessage::AddSlide("Rules".into(), text.into())));
+    }
+    let slides = |page: &State, expected: [(&str, &str); 2]| {
+        let expected = expected.map(|(title, text)| faultline_lessons::text::script(title, text));
+        assert_eq!(sources(&page.teach.own), expected);
+        assert_eq!(sources(&page.teach.planned.lessons), expected);
+    };
+    let second = page.teach.own[1];
+    edit(&mut page, second, "Second.", "Last.");
+    slides(&page, [("Rules", "First."), ("Rules", "Last.")]);
+
+    page.act(Act::Course(CourseAct::Edit(page.teach.own[0])));
+    retype(&mut page, "title Rules", "mistake");
+    keep(&mut page);
+    let mut page = reopened(&saved::save(&page));
+    assert!(shows(&page, "You are editing “Rules”"));
+    retype(&mut page, "mistake", "title Welcome");
+    keep(&mut page);
+    slides(&page, [("Welcome", "First."), ("Rules", "Last.")]);
+}
+
+#[test]
+fn a_file_a_new_text_and_a_deliberate_copy_replace_no_lesson() {
+    let mut page = with_own_lesson();
+    let mine = page.teach.own[0];
+    page.act(Act::Course(CourseAct::Edit(mine)));
+    page.act(Act::Course(CourseAct::Keep(MINE.replace("Two.", "From a file."))));
+    page.update(Message::Teach(TeachMessage::Write));
+    keep(&mut page);
+    page.act(Act::Course(CourseAct::Edit(mine)));
+    page.update(Message::Code(CodeMessage::EditAsNewLesson));
+    retype(&mut page, "Two.", "A copy.");
+    keep(&mut page);
+    assert_eq!((page.teach.own.len(), page.teach.own[0], page.plan.lessons[4]), (4, mine, mine));
+}
+
+#[test]
+fn continue_shows_the_new_text_of_an_edited_lesson_in_teach_and_in_learn() {
+    let mut page = with_own_lesson();
+    let old = page.teach.own[0];
+    page.act(Act::Follow(format!("learn/{old}/1")));
+    page.update(Message::Teach(TeachMessage::Present(Plan::default().toggle(old))));
+    page.open_part(old, 2);
+    page.act(Act::Rest);
+    page.go_home(Place::Teach);
+    edit(&mut page, old, "say ", "say Edited: ");
+    for mut page in [reopened(&saved::save(&page)), page] {
+        page.update(Message::Teach(TeachMessage::Resume));
+        assert!(page.shows_slides() && prompt(&page).concat().contains("Edited: Two."));
+        page.go_home(Place::Learn);
+        let [new] = page.teach.own[..] else { panic!("one lesson") };
+        assert!(shows(&page, &format!("#learn/{new}/1")) && !shows(&page, old));
+        page.go(&page.way_into(new));
+        assert!(shows(&page, "Edited: One."));
+    }
+}
+
+#[test]
+fn two_lessons_with_the_same_title_have_their_own_votes() {
+    let mut page = with_own_lesson();
+    page.act(Act::Course(CourseAct::Keep(MINE.replace("Two.", "Another."))));
+    count_hands(&mut page, "2026-03-30", 3);
+    page.teach.own.reverse();
+    count_hands(&mut page, "2026-03-30", 5);
+    assert_eq!(votes_by_class(&page), [(1, "2026-03-30", 3), (1, "2026-03-30", 5)]);
+}
+
+#[test]
+fn a_courses_link_has_its_minutes_and_a_slide_does_not_count_as_a_lesson() {
+    let mut trainer = State::new(Lang::En, true);
+    trainer.update(Message::Teach(TeachMessage::AddSlide("Rules".into(), "Ask.".into())));
+    let mut plan = trainer.teach.planned.toggle("the-herd").toggle("double-spend");
+    plan.minutes = 25;
+    for guise in [DisplayMode::Whole, DisplayMode::Presented] {
+        let mut page = State { guise, ..State::new(Lang::En, true) };
+        page.act(Act::Follow(course_link(&plan, link::stored)));
+        let mut page = reopened(&saved::save(&page));
+        assert_eq!(page.course(), &plan);
+        if guise == DisplayMode::Whole {
+            page.act(Act::OpenLesson("the-herd"));
+            assert!(shows(&page, "lesson 1 of 2"));
+            page.go_home(Place::Teach);
+            assert!(shows(&page, "2 lessons · 1 h 26 min"));
+        }
+    }
 }
 
 #[test]

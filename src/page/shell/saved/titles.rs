@@ -1,8 +1,9 @@
-//! The titles of courses, which are stored apart from their links.
+//! The titles and minutes of courses, which are stored apart from their links.
 
 use faultline_lessons::plan::Plan;
 use serde::{Deserialize, Serialize};
 
+use crate::page::places::teach::course::paced;
 use crate::page::state::State;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -12,6 +13,9 @@ pub(super) struct Titles {
     planned: String,
     /// The links and titles of the courses that are followed or presented.
     known: Vec<(String, String)>,
+    /// The links and minutes of the followed course, and then of the presented one.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    minutes: Vec<(String, usize)>,
 }
 
 impl Titles {
@@ -19,21 +23,29 @@ impl Titles {
         let courses = [&state.plan, &state.teach.presented]
             .into_iter()
             .filter(|plan| !plan.lessons.is_empty());
+        let minutes = courses.clone().map(|plan| (plan.link(), plan.minutes)).collect();
         let mut known: Vec<_> = courses.map(|plan| (plan.link(), plan.title.clone())).collect();
         known.dedup();
-        Titles { planned: state.teach.planned.title.clone(), known }
+        Titles { planned: state.teach.planned.title.clone(), known, minutes }
     }
 
     pub(super) fn is_empty(&self) -> bool {
         *self == Titles::default()
     }
 
-    /// Gives the restored courses their titles.
+    /// Gives the restored courses their titles and minutes.
     pub(super) fn apply(&self, state: &mut State) {
         let title = |plan: &Plan| self.known.iter().rfind(|(link, _)| *link == plan.link());
         state.teach.planned.title.clone_from(&self.planned);
-        for plan in [&mut state.plan, &mut state.teach.presented] {
+        let timed = [self.minutes.first(), self.minutes.last()];
+        let mut courses = [state.plan.clone(), state.teach.presented.clone()];
+        for (plan, timed) in courses.iter_mut().zip(timed) {
+            *plan = match timed.filter(|(link, _)| *link == plan.link()) {
+                Some((_, minutes)) => paced(plan.clone(), *minutes),
+                None => state.teach.timed(plan.clone()),
+            };
             plan.title = title(plan).map(|(_, title)| title.clone()).unwrap_or_default();
         }
+        [state.plan, state.teach.presented] = courses;
     }
 }

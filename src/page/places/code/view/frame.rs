@@ -48,6 +48,11 @@ const FIXING: Text = Text::new("You are writing a fix for “{}”. ", "你正�
 const TO_FIXES: Text = Text::new("Back to the lesson", "回到这一课");
 const TRY_FIX: Text = Text::new("Try it in the lesson", "在这一课里检验");
 const PRESENT: Text = Text::new("Keep and present", "保存并演示");
+const EDITING: Text = Text::new(
+    "You are editing “{}”. Keeping replaces it, also in your courses. ",
+    "你正在编辑“{}”。保存后会替换这一课，课程里的也会一并更新。",
+);
+const AS_NEW: Text = Text::new("Make it a new lesson instead", "改为另存为新课");
 const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
 
 #[derive(Properties, PartialEq)]
@@ -61,6 +66,8 @@ pub(super) struct EditorFrameProps {
     pub(super) settings: Vec<Setting>,
     /// The title and address of the lesson that waits for the text as a fix.
     pub(super) lesson: Option<(String, Route)>,
+    /// The title of the own lesson that Keep replaces.
+    pub(super) edited: Option<&'static str>,
     /// The address of a lesson that is under way.
     pub(super) way_back: Option<Route>,
     /// The current step of the script's run beside the editor, or 0.
@@ -284,6 +291,9 @@ fn notes(
                 <p><Link to={route.clone()}>{ TO_FIXES.say(lang) }</Link></p>
             }
             if props.is_exercise { { note(EXERCISE.say(lang).into(), LEAVE, CodeMessage::LeaveExercise) } }
+            if let Some(title) = props.edited {
+                { note(fill(EDITING.say(lang), &[title]), AS_NEW, CodeMessage::EditAsNewLesson) }
+            }
             if !settings.is_empty() {
                 { note(fill(SETTINGS.say(lang), &[settings]), DEFAULTS, CodeMessage::DefaultSettings(props.editor)) }
             }

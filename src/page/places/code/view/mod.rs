@@ -41,6 +41,8 @@ pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
             Route::of_run(run.place, run),
         ))
     });
+    let edited = if editor == Editor::Script { state.edited_lesson() } else { None };
+    let edited = edited.map(|lesson| lesson.title(state.lang));
     let [learn, ..] = state.ways();
     let way_back = matches!(learn, Route::Lesson { .. }).then_some(learn);
     let is_first_run =
@@ -48,7 +50,7 @@ pub(crate) fn home(editor: Editor, state: &State, act: &Callback<Act>) -> Html {
     let shows_script = editor == Editor::Script && state.shows_answered_script() && is_first_run;
     let step = if shows_script { state.run().look().position() } else { 0 };
     html! {
-        <EditorFrame key={editor as usize} {editor} text={text.to_owned()} marks={line_marks(state, text)} {spare} {is_exercise} {settings} {lesson} {way_back} {step}>
+        <EditorFrame key={editor as usize} {editor} text={text.to_owned()} marks={line_marks(state, text)} {spare} {is_exercise} {settings} {lesson} {edited} {way_back} {step}>
             if is_transfer { { transfer_answer(state, text) } } else { { answer::answer(editor, state, act) } }
         </EditorFrame>
     }

@@ -38,6 +38,7 @@ const RECAP: Text =
     Text::new("The whole run, from cause to damage.", "回看整次运行：从起因到后果。");
 const MORE: Text = Text::new("More", "详细");
 const LESS: Text = Text::new("Less", "收起");
+const AT_SLIDE: Text = Text::new("Your course", "本次课程");
 const COURSE: Text = Text::new("Your course: lesson {} of {}", "本次课程：第 {} 课，共 {} 课");
 const OVERVIEW: Text = Text::new("Overview", "课程总览");
 const APART: Text =
@@ -207,10 +208,17 @@ fn More(MoreProps { is_open }: &MoreProps) -> Html {
 
 /// Draws the lesson's position in a trainer's course.
 fn course(state: &State, lesson_state: &LessonState) -> Option<Html> {
-    let (lang, number) = (state.lang, state.course().number(lesson_state.lesson())?);
+    let (lang, course, lesson) = (state.lang, state.course(), lesson_state.lesson());
+    course.number(lesson)?;
+    let position = match course.taught_number(lesson) {
+        Some(number) => {
+            fill(COURSE.say(lang), &[number.to_string(), course.taught().count().to_string()])
+        }
+        None => AT_SLIDE.say(lang).into(),
+    };
     Some(html! {
         <p class="gloss">
-            { fill(COURSE.say(lang), &[number.to_string(), state.course().lessons.len().to_string()]) }
+            { position }
             if let Some(to) = state.course_overview() { { " · " }<Link {to}>{ OVERVIEW.say(lang) }</Link> }
         </p>
     })

@@ -42,7 +42,8 @@ const MOST_IN_A_COLUMN: usize = 8;
 /// Draws the ready courses, and the next thing to do.
 pub(super) fn courses(state: &State) -> Html {
     let mut all: Vec<_> = built_in().collect();
-    let is_linked = |plan: &Plan| plan.lessons == state.plan.lessons;
+    let is_linked =
+        |plan: &Plan| (&plan.lessons, plan.minutes) == (&state.plan.lessons, state.plan.minutes);
     let is_listed = is_linked(&state.teach.planned) || all.iter().any(|(_, plan)| is_linked(plan));
     if !state.plan.lessons.is_empty() && !is_listed {
         all.push((LINKED, state.plan.clone()));
@@ -69,8 +70,8 @@ fn next(state: &State) -> Html {
             if let Some(lesson) = left {
                 <p>{ LEFT.say(lang) }</p>
                 <h3>{ lesson.title(lang) }</h3>
-                if let Some(number) = teach.presented.number(lesson) {
-                    <p>{ fill(NTH.say(lang), &[number.to_string(), teach.presented.lessons.len().to_string()]) }</p>
+                if let Some(number) = teach.presented.taught_number(lesson) {
+                    <p>{ fill(NTH.say(lang), &[number.to_string(), teach.presented.taught().count().to_string()]) }</p>
                 }
                 <Start label={RESUME} subject={lesson.title(lang)} message={TeachMessage::Resume} />
             } else if teach.planned.lessons.is_empty() {
@@ -175,8 +176,7 @@ pub(super) fn clock(minutes: usize) -> String {
 
 fn length(lang: Lang, plan: &Plan) -> String {
     let minutes = plan.schedule(lang).last().map_or(0, |(end, ..)| *end);
-    let is_lesson = |id: &&&str| find(id).is_some_and(|lesson| !lesson.is_text());
-    let count = plan.lessons.iter().filter(is_lesson).count();
+    let count = plan.taught().count();
     let lessons = if count == 1 { "{} lesson ·" } else { "{} lessons ·" };
     let parts = [
         (count, Text::new(lessons, "{} 课 ·")),

@@ -80,7 +80,7 @@ fn MaterialsDialog(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
     let local = links_are_local().then(|| html! { <p class="local">{ LOCAL.say(lang) }</p> });
     let counted = fill(
         Text::new("Faultline: {} lessons", "Faultline：{} 课").say(lang),
-        &[plan.lessons.len().to_string()],
+        &[plan.taught().count().to_string()],
     );
     let agenda = |has_link: bool| {
         html! {
