@@ -10,6 +10,7 @@ pub(crate) mod opening;
 pub(crate) mod place;
 pub(crate) mod progress;
 pub(crate) mod route;
+pub(crate) mod run_link;
 pub mod saved;
 pub mod scripts;
 pub(crate) mod view;

@@ -151,9 +151,7 @@ impl State {
         items.extend(learn.fixes.picks().map(Box::new).map(Item::Picks));
         items.extend(learn.repairs.to_store().0.into_iter().map(Item::Level));
         items.extend(self.drafts.progress.0.iter().cloned().map(Item::Draft));
-        // A learner's course has no timing.
-        let followed = Plan { minutes: Plan::default().minutes, ..self.plan.clone() };
-        items.extend(Course::of(&followed).map(Item::Followed));
+        items.extend(Course::of(&self.plan).map(Item::Followed));
         let Homework { name, tasks, work } = learn.homework.clone();
         items.extend((!name.is_empty()).then_some(Item::Name(name)));
         items.extend((!tasks.is_empty()).then_some(Item::Tasks(tasks)));

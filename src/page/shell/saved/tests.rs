@@ -345,6 +345,7 @@ fn answers_scores_and_fixes_outlive_a_tab_that_never_had_their_lesson() {
 fn a_tab_that_has_changed_nothing_leaves_the_shared_session_as_it_is() {
     let browser = Browser::default();
     let (mut idle, mut busy) = (browser.open(), browser.open());
+    idle.reload();
     idle.save();
     busy.go("learn/double-spend/fix");
     let shared = browser.storage.read(SESSION);

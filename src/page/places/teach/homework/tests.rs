@@ -332,7 +332,8 @@ fn a_whole_code_settles_the_complaint_about_the_damaged_one() {
 
 #[test]
 fn next_weeks_homework_leaves_last_weeks_marks_as_they_were() {
-    let read = |name| std::fs::read_to_string(format!("tests/data/released/ef356f5/{name}")).unwrap();
+    let read =
+        |name| std::fs::read_to_string(format!("tests/data/released/ef356f5/{name}")).unwrap();
     let session = read("trainer-course-lesson-homework.session");
     let mut marking = saved::restore(&session, State::new(Lang::En, true)).unwrap().teach.marking;
     marking.set(&HomeworkTask::all(), true);
