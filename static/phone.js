@@ -76,6 +76,7 @@ const paragraphs = (text) => text.split("\n").filter(Boolean).map(paragraph);
 function draw() {
   const { phase, question, title, text, asks, choices, counts, truth, why, link, course, score, drill } = seen;
   const chosen = hasChosen() && (mine.isIn || phase === "open") ? mine.choice : seen.mine;
+  const named = (at) => choices[at]?.[lang].split("\n")[0]; // without a fix's diff
   const all = counts?.reduce((sum, count) => sum + count, 0);
   const choice = (said, at) => {
     const item = document.createElement("li");
@@ -86,9 +87,9 @@ function draw() {
       button.setAttribute("aria-pressed", at === chosen);
       item.append(button);
     } else {
-      const bar = element("progress", "", { max: all || 1, value: counts[at], ariaLabel: said[lang] });
+      const bar = element("progress", "", { max: all || 1, value: counts[at], ariaLabel: named(at) });
       item.className = `counted${truth.includes(at) ? " right" : ""}`;
-      item.append(element("span", said[lang]), element("b", counts[at]), bar);
+      item.append(element("span", named(at)), element("b", counts[at]), bar);
     }
     return item;
   };
@@ -101,7 +102,7 @@ function draw() {
     list.append(...choices.map(choice));
     parts.push(element("h2", asks[lang].trim()), list);
   }
-  if (phase === "counted" && chosen != null) parts.push(element("p", says.you + space + choices[chosen]?.[lang]));
+  if (phase === "counted" && chosen != null) parts.push(element("p", says.you + space + named(chosen)));
   if (phase === "answered") {
     const told = truth.map((at) => choices[at][lang]).join(says.or);
     const heading = chosen == null ? says.answer : truth.includes(chosen) ? says.right : says.wrong;
@@ -127,6 +128,7 @@ addEventListener("handed", () => seen.drill?.open && draw());
 follow(
   (shown) => {
     seen = shown;
+    if (seen.title[lang] && !hasChosen()) mine = {}; // the server keeps it, and a later class must not get it
     hear(seen.drill);
     const isKnown = seen.mine != null && (!isOwed() || (seen.phase !== "open" && seen.mine === mine.choice));
     if (isKnown) mine = { question: seen.question, choice: seen.mine, isIn: true }; // also from before a reload, or from another tab

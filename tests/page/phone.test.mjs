@@ -10,7 +10,7 @@ before(async () => (browser = await launch()));
 after(() => browser?.close());
 
 const both = (text) => ({ en: text, zh: text });
-const QUESTION = { question: "lesson/4", link: "", title: both("A lesson"), text: both(""), asks: both("How often?"), choices: ["once", "twice"].map(both), truth: [], why: both(""), hands: [], closed: false };
+const QUESTION = { question: "lesson/4", link: "", title: both("A lesson"), text: both(""), asks: both("How often?"), choices: ["once", "twice"].map(both), truth: [], why: both(""), closed: false };
 
 /** Opens a question and one phone. `network.fate` decides what happens to the phone's votes. */
 async function vote(t) {

@@ -26,19 +26,18 @@ pub struct Votes {
     pub right: bool,
 }
 
-/// The prediction, the hands and the phones' votes at each page of an open lesson.
+/// The prediction at each page of an open lesson.
 #[derive(Clone, PartialEq)]
-pub struct Responses(Vec<(Option<usize>, [Vec<u32>; 2])>);
+pub struct Responses(Vec<Option<usize>>);
 
 impl LessonState {
     pub fn responses(&self) -> Responses {
-        Responses(self.pages.iter().map(|page| (page.predicted, page.votes.clone())).collect())
+        Responses(self.predictions().collect())
     }
 
     pub fn restore_responses(&mut self, responses: &Responses) {
-        for (page, (predicted, votes)) in self.pages.iter_mut().zip(&responses.0) {
+        for (page, predicted) in self.pages.iter_mut().zip(&responses.0) {
             page.predicted = *predicted;
-            page.votes.clone_from(votes);
         }
     }
 
@@ -55,38 +54,18 @@ impl LessonState {
         self.pages.iter().map(|page| page.predicted)
     }
 
-    /// Notes how many hands of a class are raised for a choice of this page's question.
-    pub fn count_hands(&mut self, choice: usize, count: u32) {
-        let choices = self.choices();
-        let hands = &mut self.pages[self.at].votes[0];
-        hands.resize(choices, 0);
-        if let Some(counted) = hands.get_mut(choice) {
-            *counted = count;
-        }
+    /// Sets a class's votes for each choice of the question on `page`, from 0.
+    pub fn set_votes(&mut self, page: usize, votes: Vec<u32>) {
+        self.pages[page].votes = votes;
     }
 
-    /// Records the phones' votes for all choices of the question on `page`, from 1.
-    pub fn count_phones(&mut self, page: usize, counts: Vec<u32>) {
-        if let Some(page) = self.pages.get_mut(page - 1) {
-            page.votes[1] = counts;
-        }
-    }
-
-    /// Returns the raised hands for each choice of the question on `page`, from 1.
-    pub fn hands(&self, page: usize) -> &[u32] {
-        page.checked_sub(1).and_then(|at| self.pages.get(at)).map_or(&[], |page| &page.votes[0])
-    }
-
-    /// Returns the sum of hands and phone votes for each choice of this page's question.
-    pub fn votes(&self) -> Vec<u32> {
+    /// Returns a class's votes for each choice of this page's question.
+    pub fn votes(&self) -> &[u32] {
         self.votes_at(self.at)
     }
 
-    pub fn votes_at(&self, page: usize) -> Vec<u32> {
-        let [hands, phones] = &self.pages[page].votes;
-        let of = |counts: &[u32], choice| counts.get(choice).copied().unwrap_or_default();
-        let choices = 0..hands.len().max(phones.len());
-        choices.map(|choice| of(hands, choice).saturating_add(of(phones, choice))).collect()
+    pub fn votes_at(&self, page: usize) -> &[u32] {
+        &self.pages[page].votes
     }
 
     fn choices(&self) -> usize {

@@ -77,7 +77,8 @@ impl ClassServer {
     /// Saves the class in a folder from now on. With `may_resume`, a class that was interrupted there goes on.
     pub(super) fn kept_in(mut self, folder: &Path, may_resume: bool) -> ClassServer {
         let store = Store::new(folder, self.at);
-        if may_resume && let Some(Saved { secret, id, room }) = store.interrupted() {
+        if may_resume && let Some(Saved { secret, id, mut room }) = store.interrupted() {
+            room.migrate();
             self.news.send_replace(room.version);
             self = ClassServer { secret, id, room: Mutex::new(room), is_resumed: true, ..self };
         }
@@ -193,14 +194,11 @@ async fn now(
 ) -> Response {
     let fresh = [(CACHE_CONTROL, "no-store")];
     if class.is_trainer(&headers) {
-        let counted = class.room().count(class.now());
-        let standing = class.room().exercises().standing();
         let reply = ClassReport {
-            standing,
             server: class.id.clone(),
-            counted,
             students: class.students.clone(),
             take_home: class.options.take_home_url.clone(),
+            ..class.room().report(class.now())
         };
         return (fresh, Json(reply)).into_response();
     }

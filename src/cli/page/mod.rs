@@ -1,6 +1,9 @@
 //! The page on a local port: `serve page`, and `faultline` alone.
 
+mod ballot;
 mod class;
+#[cfg(test)]
+mod class_tests;
 mod connections;
 mod exercise;
 mod first_start;

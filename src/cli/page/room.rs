@@ -1,15 +1,16 @@
 //! A class that votes: what its trainer shows, and what its phones have chosen. The caller passes in the time.
 //!
 //! The room knows nothing of lessons. The trainer's page always sends everything that phones show, so a repeated
-//! message does no harm. The page sends the right answer only after the run has revealed it.
+//! message does no harm. Phones get the right answer only after the run has revealed it.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::ballot::Ballot;
 use super::exercise::{DeviceProgress, Gradebook};
-use crate::page::places::teach::class::{Bilingual, Phase, Shown, VoteCounts};
+use crate::page::places::teach::class::{Bilingual, ClassReport, Phase, Shown, VoteCounts};
 
 /// The maximum number of phones. It exceeds any real class, and limits a client that invents device ids.
 pub(super) const MOST_PHONES: usize = 500;
@@ -44,6 +45,8 @@ struct Phone {
     /// The time of the phone's last request, measured from the server's start.
     #[serde(skip)]
     asked: Option<Duration>,
+    /// The vote on the shown question, in a file without ballots. Only [`Room::migrate`] reads it.
+    #[serde(default, skip_serializing)]
     choice: Option<usize>,
     /// Whether the phone's answer was right, by question.
     answers: HashMap<String, bool>,
@@ -62,6 +65,9 @@ pub(super) struct Room {
     pub(super) has_ended: bool,
     pub(super) version: u64,
     phones: HashMap<String, Phone>,
+    /// The current class's votes, by [`Shown::question`].
+    #[serde(default)]
+    ballots: BTreeMap<String, Ballot>,
     #[serde(rename = "drills")]
     exercises: Gradebook,
     /// The number of changes to what is saved, since the server started.
@@ -70,8 +76,19 @@ pub(super) struct Room {
 }
 
 impl Room {
-    pub(super) fn exercises(&self) -> &Gradebook {
-        &self.exercises
+    /// Makes the ballots of a file from release 0.2.1 or earlier. It has each phone's score, but only its last vote.
+    pub(super) fn migrate(&mut self) {
+        if self.shown.lead.is_some() {
+            return;
+        }
+        for (device, phone) in &mut self.phones {
+            if let Some(choice) = phone.choice.take() {
+                self.ballots.entry(self.shown.question.clone()).or_default().vote(device, choice);
+            }
+        }
+        for question in self.phones.values().flat_map(|phone| phone.answers.keys()) {
+            self.ballots.entry(question.clone()).or_default().is_answered = true;
+        }
     }
 
     pub(super) fn exercises_mut(&mut self) -> &mut Gradebook {
@@ -79,26 +96,30 @@ impl Room {
         &mut self.exercises
     }
 
-    /// Stores what the trainer shows. Returns `false` if nothing has changed.
+    /// Stores what the trainer shows. Returns `false` if nothing has changed, or another browser has taken the lead.
     pub(super) fn show(&mut self, mut shown: Shown) -> bool {
         // Lessons mark code with backticks, and phones show plain text.
         let texts = [&mut shown.title, &mut shown.text, &mut shown.asks, &mut shown.why];
         for Bilingual { en, zh } in texts.into_iter().chain(&mut shown.choices) {
             [en, zh].into_iter().for_each(|text| text.retain(|letter| letter != '`'));
         }
-        if shown == self.shown {
+        if shown == self.shown || shown.rank() < self.shown.rank() {
             return false;
         }
         self.has_ended = shown.ends || (self.has_ended && shown.phase != Phase::Open);
-        if shown.question != self.shown.question {
-            self.phones.values_mut().for_each(|phone| phone.choice = None);
+        if self.shown.lead.is_some() && shown.round != self.shown.round {
+            self.ballots.clear();
+            self.exercises = Gradebook::default();
         }
-        if !shown.truth.is_empty() {
-            for phone in self.phones.values_mut() {
-                let answer = phone
-                    .choice
-                    .map(|choice| (shown.question.clone(), shown.truth.contains(&choice)));
-                phone.answers.extend(answer);
+        if !shown.question.is_empty() {
+            let ballot = self.ballots.entry(shown.question.clone()).or_default();
+            ballot.follow(&shown);
+            for (device, phone) in &mut self.phones {
+                if !shown.truth.is_empty()
+                    && let Some(choice) = ballot.choice_of(device)
+                {
+                    phone.answers.insert(shown.question.clone(), shown.truth.contains(&choice));
+                }
             }
         }
         self.exercises.follow(&shown);
@@ -121,14 +142,15 @@ impl Room {
         Some(phone)
     }
 
-    /// Evicts an absent phone if the room is full, preferring a phone without a vote.
+    /// Evicts an absent phone if the room is full, preferring a phone without a vote. Its votes stay.
     /// Returns `false` if the room stays full.
     fn make_room(&mut self, now: Duration) -> bool {
         if self.phones.len() < MOST_PHONES {
             return true;
         }
         let gone = self.phones.iter().filter(|(_, phone)| !phone.is_here(now));
-        let first = gone.min_by_key(|(_, phone)| (phone.choice.is_some(), phone.asked));
+        let first =
+            gone.min_by_key(|(device, phone)| (self.choice_of(device).is_some(), phone.asked));
         let Some(device) = first.map(|(device, _)| device.clone()) else { return false };
         self.phones.remove(&device).is_some()
     }
@@ -142,31 +164,27 @@ impl Room {
         choice: usize,
         now: Duration,
     ) -> bool {
-        let Shown { question: asked, phase, choices, .. } = &self.shown;
-        let is_open = *phase == Phase::Open && asked == question && choice < choices.len();
-        let Some(phone) = self.phone(device, now) else { return false };
-        if !is_open {
-            return false;
-        }
-        phone.choice = Some(choice);
-        self.changes += 1;
-        true
+        let Shown { question: asked, choices, .. } = &self.shown;
+        let is_open = self.phase() == Phase::Open && asked == question && choice < choices.len();
+        let is_counted = self.phone(device, now).is_some()
+            && is_open
+            && self.ballots.entry(question.into()).or_default().vote(device, choice);
+        self.changes += u64::from(is_counted);
+        is_counted
     }
 
     /// Marks a phone as present, and returns its view. Returns `None` for a new phone if the room is closed or full.
     pub(super) fn see(&mut self, device: &str, now: Duration) -> Option<PhoneView<'_>> {
-        let Phone { choice, answers, .. } = self.phone(device, now)?;
-        let (mine, score) = (*choice, [answers.values().filter(|it| **it).count(), answers.len()]);
-        let is_over = matches!(self.shown.phase, Phase::Counted | Phase::Answered);
-        let counts = is_over.then(|| {
-            let hands = self.shown.hands.iter().copied().chain(std::iter::repeat(0));
-            self.votes().into_iter().zip(hands).map(|(votes, hands)| votes + hands).collect()
-        });
-        let Shown { question, phase, link, course, title, text, asks, choices, truth, why, .. } =
+        let answers = &self.phone(device, now)?.answers;
+        let score = [answers.values().filter(|is_right| **is_right).count(), answers.len()];
+        let Shown { question, link, course, title, text, asks, choices, truth, why, .. } =
             &self.shown;
+        let counts = matches!(self.phase(), Phase::Counted | Phase::Answered).then(|| {
+            self.ballot().and_then(Ballot::row).map_or_else(|| self.votes(), |row| row.votes)
+        });
         Some(PhoneView {
             question,
-            phase: *phase,
+            phase: self.phase(),
             link,
             course,
             title,
@@ -176,28 +194,52 @@ impl Room {
             truth,
             why,
             exercise: self.exercises.progress(device, &self.shown),
-            mine,
+            mine: self.choice_of(device),
             score,
             counts,
         })
     }
 
-    fn votes(&self) -> Vec<u32> {
-        let mut votes = vec![0; self.shown.choices.len()];
-        for choice in self.phones.values().filter_map(|phone| phone.choice) {
-            // The trainer's page may have sent the same question with fewer choices.
-            if let Some(count) = votes.get_mut(choice) {
-                *count += 1;
-            }
+    fn ballot(&self) -> Option<&Ballot> {
+        self.ballots.get(&self.shown.question)
+    }
+
+    fn choice_of(&self, device: &str) -> Option<usize> {
+        self.ballot()?.choice_of(device)
+    }
+
+    fn is_answered(&self) -> bool {
+        self.ballot().is_some_and(|ballot| ballot.is_answered)
+    }
+
+    /// Returns the phones' phase. Going back to a question that was answered does not open it again.
+    fn phase(&self) -> Phase {
+        match self.shown.phase {
+            Phase::Open if self.is_answered() => Phase::Counted,
+            phase => phase,
         }
-        votes
+    }
+
+    fn votes(&self) -> Vec<u32> {
+        let choices = 0..self.shown.choices.len();
+        choices.map(|choice| self.ballot().map_or(0, |ballot| ballot.count(choice))).collect()
     }
 
     pub(super) fn count(&self, now: Duration) -> VoteCounts {
-        let here = self.phones.values().filter(|phone| phone.is_here(now));
-        let question = self.shown.question.clone();
-        let closed = self.shown.closed;
-        VoteCounts { phones: here.count() as u32, question, counts: self.votes(), closed }
+        let phones = self.phones.values().filter(|phone| phone.is_here(now)).count() as u32;
+        VoteCounts { phones, counts: self.votes(), is_answered: self.is_answered() }
+    }
+
+    /// Returns the room's part of the report to the trainer's browsers.
+    pub(super) fn report(&self, now: Duration) -> ClassReport {
+        let votes = self.ballots.values().filter_map(Ballot::row);
+        ClassReport {
+            shown: self.shown.clone(),
+            counted: self.count(now),
+            rows: votes.chain(self.exercises.rows(self.shown.round)).collect(),
+            standing: self.exercises.standing(),
+            ..ClassReport::default()
+        }
     }
 }
 
@@ -206,6 +248,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::page::places::teach::results::{Hands, Tally};
 
     const NOW: Duration = Duration::ZERO;
 
@@ -229,7 +272,10 @@ mod tests {
         assert!(!room.vote("b", "one", 3, NOW), "there is no such choice");
         let seen = room.see("a", NOW).unwrap();
         assert_eq!((seen.mine, seen.counts), (Some(2), None));
-        room.show(Shown { hands: vec![5], ..shown("one", Phase::Counted) });
+        let (counted, hands) =
+            (shown("one", Phase::Counted), Hands { counts: vec![5], revision: 1 });
+        let tally = Some(Tally { choices: counted.choices.clone(), hands, ..Tally::default() });
+        room.show(Shown { tally, ..counted });
         assert!(!room.vote("b", "one", 0, NOW), "it is closed");
         assert_eq!(room.see("b", NOW).unwrap().counts, Some(vec![5, 0, 1]));
         room.show(shown("two", Phase::Open));
@@ -267,6 +313,7 @@ mod tests {
         assert_eq!(room.count(later).counts, [1, 0, 0]);
         assert!(room.see("the last", later).is_some() && room.see("too many", later).is_none());
         assert_eq!(room.count(later).phones as usize, MOST_PHONES);
+        assert_eq!(room.count(later).counts, [1, 0, 0], "a vote outlasts its phone");
     }
 
     #[test]
@@ -276,7 +323,7 @@ mod tests {
         room.see("a", NOW);
         room.show(Shown { closed: true, ..shown("one", Phase::Open) });
         assert!(!room.vote("b", "one", 0, NOW) && room.see("b", NOW).is_none());
-        assert!(room.vote("a", "one", 0, NOW) && room.count(NOW).closed);
+        assert!(room.vote("a", "one", 0, NOW) && room.report(NOW).shown.closed);
     }
 
     proptest! {

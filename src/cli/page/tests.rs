@@ -231,7 +231,7 @@ fn shown(phase: &str) -> serde_json::Value {
     let text = serde_json::json!({ "en": "Twice?", "zh": "两次？" });
     serde_json::json!({
         "question": "lesson/4", "phase": phase, "link": "lesson-4", "title": text, "text": text, "asks": text,
-        "choices": [text, text], "truth": [], "why": text, "hands": [], "closed": false,
+        "choices": [text, text], "truth": [], "why": text, "closed": false,
     })
 }
 
@@ -268,7 +268,8 @@ fn two_hundred_phones_wait_and_vote_and_one_of_them_a_thousand_times() {
     }
     (0..1_000).for_each(|nth| assert_eq!(vote(7, nth % 2), "204"));
     let counted = json_of(&site.tell("GET /class/now", &secret, &serde_json::Value::Null));
-    let expected = serde_json::json!({ "phones": PHONES, "question": "lesson/4", "counts": [100, 100], "closed": false });
+    let expected =
+        serde_json::json!({ "phones": PHONES, "counts": [100, 100], "is_answered": false });
     assert_eq!(counted["counted"], expected);
 }
 

@@ -178,7 +178,9 @@ impl State {
     /// change their inputs. So one pass is enough, and a second pass changes nothing.
     pub(crate) fn settle(&mut self) {
         // Decide which run is shown, and at which step.
+        self.follow_lead();
         self.leave_hidden_exercise();
+        self.recall_votes();
         self.end_hold();
         self.end_order();
         self.keep_changed_try();

@@ -241,6 +241,9 @@ impl State {
         if let Act::Lab(report @ LabAct::Answered(_)) = act {
             return self.in_the_lab(report);
         }
+        if let Act::Class(report) = act {
+            return self.receive_class_report(&report);
+        }
         // Asking why leaves the notice and the stepping as they are.
         if let Act::Why { law, found } = act {
             return self.toggle_why(&law, found);
@@ -265,7 +268,7 @@ impl State {
             Act::Clicker { onward } => self.go_next(onward, PressedBy::Clicker, was_warned),
             Act::Course(act) => self.in_course(act),
             Act::Seek(step) | Act::Drag(step) => self.travel(|run| run.seek(step)),
-            Act::Rest | Act::Why { .. } => {}
+            Act::Rest | Act::Why { .. } | Act::Class(_) => {}
             Act::Step => self.step(),
             Act::Back => self.step_back(),
             Act::ToStart => self.travel(|run| run.seek(0)),
@@ -299,10 +302,9 @@ impl State {
             Act::Predict(nth) if self.is_at_fix() => self.update_fix(FixMessage::Choose(nth)),
             Act::Predict(choice) => self.predict(choice),
             Act::CountHands => self.counts = !self.counts,
-            Act::Vote { choice, count } if self.is_at_fix() => self.count_fix_hands(choice, count),
-            Act::Vote { choice, count } => self.vote(choice, count),
-            Act::Class(report) => self.receive_class_report(&report),
-            Act::CloseClass(closed) => self.class.iter_mut().for_each(|it| it.closed = closed),
+            Act::Vote { choice, count } => self.count_hands(choice, count),
+            Act::AskAgain => self.ask_again(),
+            Act::CloseClass(closed) => self.close_class(closed),
             Act::OpenLesson(id) => self.open_lesson(id),
             Act::Follow(fragment) => self.follow(&fragment),
             Act::Lang(lang) => self.speak(lang),

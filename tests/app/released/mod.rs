@@ -179,6 +179,10 @@ fn assert_keeps_session(page: &State, mut then: Value, name: &str) {
             attempts["subject"].as_object_mut().expect("a subject").remove("edition");
             // An attack follows its fix by itself, so no slide can be passed.
             attempts.as_object_mut().expect("attempts").remove("passed");
+            // The votes are kept in the results.
+            if let Some(ballot) = attempts.get_mut("ballot").and_then(Value::as_object_mut) {
+                ballot.retain(|name, _| name == "phase");
+            }
             for attempt in attempts["tried"].as_array_mut().expect("picks") {
                 attempt.as_object_mut().expect("a pick").remove("rounds");
             }

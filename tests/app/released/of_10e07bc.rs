@@ -6,7 +6,6 @@ use faultline::page::scripts;
 use faultline::page::state::notice::Notice;
 use faultline::page::state::{Act, CourseAct, DisplayMode, State};
 use faultline_engine::words::Lang;
-use serde_json::json;
 
 use super::visit::{
     QUESTION, RIGHT, VOTES, address, answered, assert_shows, followed, judged, results, saved,
@@ -117,16 +116,11 @@ fn a_score_stays_when_a_question_that_was_answered_right_is_replaced() {
 }
 
 #[test]
-fn a_ballot_stays_and_its_class_is_not_counted_again() {
+fn a_class_is_not_counted_again_at_fixes_that_have_changed() {
     let mut page = opened("class-results-with-exercises");
     page.class = Some(Class::default());
     let before = saved(&page, "results");
     let page = judged(followed(page, "teach/in-doubt-for-ever/fix"));
-    assert_eq!(
-        saved(&page, "workspace")["fixes"][2]["ballot"]["phones"],
-        json!([1, 0, 0]),
-        "one fix has stayed"
-    );
     assert_eq!(saved(&page, "results"), before);
 }
 

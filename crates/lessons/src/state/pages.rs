@@ -21,7 +21,7 @@ pub(crate) struct Page {
     pub(crate) judged: usize,
     pub(crate) predicted: Option<usize>,
     /// A class's votes for each choice, by hand and by phone. Empty if no votes were recorded.
-    pub(crate) votes: [Vec<u32>; 2],
+    pub(crate) votes: Vec<u32>,
 }
 
 /// Makes a page for each part, and an extra page at the end if the last part asks a question.

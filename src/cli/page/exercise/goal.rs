@@ -133,7 +133,6 @@ impl ClassTries {
         };
         let wins = commonest_first(all().filter(|tried| tried.is_won).map(|tried| &tried.made));
         GoalCounts {
-            slide: self.slide.unwrap_or_default(),
             tries: all().count(),
             first_tries: first().map(mark).collect(),
             orders: list_orders(first()),

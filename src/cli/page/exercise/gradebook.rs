@@ -91,7 +91,7 @@ impl Gradebook {
     }
 
     /// Notes a device's work, and tells whether it has solved the exercise. `None`: the exercise is over, or full.
-    pub(super) fn begin(&mut self, work: &Work, device: &str) -> Option<bool> {
+    pub(in crate::cli::page) fn begin(&mut self, work: &Work, device: &str) -> Option<bool> {
         let ExerciseRecord { devices, efforts, goal, .. } =
             self.0.last_mut().filter(|sheet| sheet.id == work.exercise)?;
         if devices.len() >= MOST_PHONES && !devices.contains_key(device) {
@@ -156,8 +156,22 @@ impl Gradebook {
         })
     }
 
+    /// Counts the latest exercise.
     pub(in crate::cli::page) fn standing(&self) -> Option<SolutionCounts> {
-        let ExerciseRecord { id, round, devices, groups, efforts, goal } = self.0.last()?;
+        self.0.last()?.counts()
+    }
+
+    /// Lists the rows that the exercises of a class have in its results.
+    pub(in crate::cli::page) fn rows(&self, round: u32) -> impl Iterator<Item = Tally> {
+        let of_class = self.0.iter().filter(move |sheet| sheet.round == round);
+        let counts = of_class.filter_map(ExerciseRecord::counts);
+        counts.flat_map(|counts| [counts.tally, counts.effort]).filter(|row| row.voters() > 0)
+    }
+}
+
+impl ExerciseRecord {
+    fn counts(&self) -> Option<SolutionCounts> {
+        let ExerciseRecord { id, round, devices, groups, efforts, goal } = self;
         if let Some(goal) = goal {
             let (tally, goal) = (goal.tally(id), Some(goal.counts()));
             return Some(SolutionCounts {

@@ -80,7 +80,7 @@ fn each_change_is_written_and_a_poll_is_not() {
     }
     assert!(writes(&|room| _ = room.vote("phone", "one", 1, now)));
     assert!(writes(&|room| _ = room.exercises_mut()));
-    assert!(!writes(&|room| _ = (room.count(now), room.exercises().standing())));
+    assert!(!writes(&|room| _ = room.report(now)));
 }
 
 #[test]

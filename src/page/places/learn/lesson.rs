@@ -188,13 +188,6 @@ impl State {
         }
     }
 
-    pub(crate) fn vote(&mut self, choice: usize, count: u32) {
-        if let Some(at) = self.lesson_at() {
-            self.runs[at].teach(|lesson_state| lesson_state.count_hands(choice, count));
-            self.note_votes(at, None);
-        }
-    }
-
     /// Takes one step towards the end of the beat.
     pub(crate) fn approach(&mut self) {
         let at = self.at;
@@ -290,7 +283,7 @@ impl State {
             (!is_film && lesson_state.tells_solution()).then(|| lesson_state.arrive())
         });
         self.enter_lessons();
-        self.learn.fixes.forget_votes(self.screen.place);
+        self.learn.fixes.reopen_voting(self.screen.place);
         if self.screen.place == Place::Teach {
             // The next class has tried nothing yet.
             self.learn.fixes.clear(Place::Teach);

@@ -7,6 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::exercise::SolutionCounts;
 use super::goal::GoalSlide;
+use super::leading::{Following, Lead};
+use super::results::Tally;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Class {
@@ -17,6 +19,12 @@ pub struct Class {
     pub students: Vec<String>,
     /// Whether new phones are refused.
     pub closed: bool,
+    /// The [`Shown::question`] at the server, if it takes no more votes.
+    pub(super) answered: Option<String>,
+    /// The latest [`Lead::term`] that this browser knows, or 0 before it has joined.
+    pub(super) term: u64,
+    /// `None` while this browser leads the class.
+    pub(super) following: Option<Following>,
 }
 
 /// Returns the URL of the site at one of [`Class::students`], with a final slash.
@@ -80,10 +88,12 @@ impl Bilingual {
 
 /// The trainer's screen, as sent to the phones. Each message holds the complete state, so repeating it is harmless.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
 pub struct Shown {
-    /// The question's id.
+    /// The [`Tally::ballot_id`] of the question, or empty.
     pub(crate) question: String,
+    /// The question's row in the results, without the phones' votes. Phones do not get it, as it has the answer.
+    pub(crate) tally: Option<Tally>,
+    pub(crate) lead: Option<Lead>,
     pub(crate) phase: Phase,
     /// The fragment of an address that opens this part of the lesson.
     pub(crate) link: String,
@@ -93,7 +103,7 @@ pub struct Shown {
     /// The id of the exercise or goal whose slide is shown, or empty.
     #[serde(rename = "drill", default)]
     pub(crate) exercise: String,
-    /// The number that tells this class's exercises from those of an earlier class.
+    /// The number that tells this class's votes and exercises from those of an earlier class.
     #[serde(default)]
     pub(crate) round: u32,
     #[serde(default, skip_serializing_if = "GoalSlide::is_open")]
@@ -105,13 +115,24 @@ pub struct Shown {
     /// The indices of the right choices, once the run has answered.
     pub(crate) truth: Vec<usize>,
     pub(crate) why: Bilingual,
-    /// The number of raised hands that the trainer has counted for each choice.
-    pub(crate) hands: Vec<u32>,
     /// Whether this slide closes the course. A server that starts after it begins a new class.
     #[serde(default)]
     pub(crate) ends: bool,
     /// Whether the trainer has closed the class to new phones.
     pub(crate) closed: bool,
+}
+
+impl Shown {
+    /// Ranks the screens of several browsers: a later class wins, and within a class the later lead.
+    pub(crate) fn rank(&self) -> Option<(u32, u64)> {
+        Some((self.round, self.lead.as_ref()?.term))
+    }
+
+    /// Tells whether the server still needs this screen once `later` is due. Scores come from the screens with an
+    /// answer, and raised hands from the last screen of their question.
+    pub(crate) fn is_needed_before(&self, later: &Shown) -> bool {
+        self.phase == Phase::Answered || self.tally.is_some() && self.question != later.question
+    }
 }
 
 /// The server's answer to the trainer's page.
@@ -120,7 +141,11 @@ pub(crate) struct ClassReport {
     /// The id that distinguishes the server's current class from earlier classes.
     #[serde(default)]
     pub(crate) server: String,
+    /// The last screen of the browser that leads.
+    pub(crate) shown: Shown,
     pub(crate) counted: VoteCounts,
+    /// The results of the class of [`Shown::round`], without their cohort.
+    pub(crate) rows: Vec<Tally>,
     pub(crate) standing: Option<SolutionCounts>,
     /// The addresses at which students find the class.
     pub(crate) students: Vec<String>,
@@ -132,9 +157,8 @@ pub(crate) struct ClassReport {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct VoteCounts {
     pub(crate) phones: u32,
-    pub(crate) question: String,
     /// The phones' votes for each choice. Raised hands are counted separately.
     pub(crate) counts: Vec<u32>,
-    /// The trainer's last [`Shown::closed`], for a page that was reloaded.
-    pub(crate) closed: bool,
+    /// Whether the class has voted and then seen the answer, so that no more votes count.
+    pub(crate) is_answered: bool,
 }

@@ -2,11 +2,13 @@
 
 pub mod class;
 pub(crate) mod countdown;
+mod counting;
 pub(crate) mod course;
 pub(crate) mod exercise;
 pub(crate) mod goal;
 pub(crate) mod homework;
 pub(crate) mod judge;
+pub(crate) mod leading;
 pub(crate) mod results;
 pub(crate) mod speaker;
 #[cfg(test)]
@@ -49,7 +51,7 @@ pub(crate) struct Teach {
     pub(crate) results: Vec<Tally>,
     /// The class whose votes are counted now.
     pub(crate) cohort: Cohort,
-    /// The current class's responses in the lessons that it has left, for going back. They are not
+    /// The current class's predictions in the lessons that it has left, for going back. They are not
     /// saved in the session.
     responses: Vec<(&'static str, Responses)>,
     pub(crate) exercises: exercise::Exercises,

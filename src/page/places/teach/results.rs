@@ -17,8 +17,15 @@ pub(crate) struct Cohort {
     pub(crate) server: String,
     /// The class's number in this browser, from 1. It is 0 until the first vote.
     pub(crate) number: u32,
-    /// The local date of the class's votes, as `2026-03-31`.
+    /// The local date of the class's first vote, as `2026-03-31`.
     pub(crate) date: String,
+    /// The round in which the class began. It keeps classes apart that two browsers have given the same number.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) round: u32,
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 impl Cohort {
@@ -48,12 +55,33 @@ pub(crate) struct Tally {
     pub(crate) cohort: Cohort,
     /// The question's id.
     pub(crate) question: String,
+    /// The number of times that this class was asked the question before.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) asking: u32,
     pub(crate) title: Bilingual,
     pub(crate) asks: Bilingual,
     pub(crate) choices: Vec<Bilingual>,
     /// The indices of the right choices; empty in a poll.
     pub(crate) truth: Vec<usize>,
+    /// The votes for each choice, including the hands.
     pub(crate) votes: Vec<u32>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) hands: Hands,
+}
+
+/// The raised hands that a trainer has counted.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Hands {
+    /// The hands for each choice. Empty if none were counted.
+    pub(crate) counts: Vec<u32>,
+    /// The number of changes so far, so that the latest count wins in all browsers.
+    pub(crate) revision: u32,
+}
+
+impl Hands {
+    fn of(&self, choice: usize) -> u32 {
+        self.counts.get(choice).copied().unwrap_or(0)
+    }
 }
 
 pub(crate) const HEADS: [Text; 5] = [
@@ -66,6 +94,8 @@ pub(crate) const HEADS: [Text; 5] = [
 
 pub(crate) const GROUP: Text = Text::new("{} × {}", "{} 人：{}");
 
+const ASKED_AGAIN: Text = Text::new("{} (vote {})", "{}（第 {} 次投票）");
+
 /// The separator between alternative right choices.
 const OR: Text = Text::new(", or: ", "，或：");
 
@@ -73,12 +103,63 @@ const OR: Text = Text::new(", or: ", "，或：");
 pub(super) const ROWS_PER_SLIDE: usize = 6;
 
 impl Tally {
-    /// Tells whether both count the same class on the same question.
+    /// Tells whether both count the same class on the same asking of a question.
     pub(crate) fn counts_the_same(&self, other: &Tally) -> bool {
-        self.cohort == other.cohort && self.question == other.question
+        self.cohort == other.cohort
+            && self.question == other.question
+            && self.asking == other.asking
     }
 
-    pub(super) fn voters(&self) -> u64 {
+    /// Returns the id under which phones vote. Each asking has its own.
+    pub(crate) fn ballot_id(&self) -> String {
+        match self.asking {
+            0 => self.question.clone(),
+            before => format!("{}#{before}", self.question),
+        }
+    }
+
+    /// Returns the next asking of this question, without votes.
+    pub(super) fn asked_again(self) -> Tally {
+        let asking = self.asking.saturating_add(1);
+        Tally { asking, hands: Hands::default(), ..self }.with_phones(&[])
+    }
+
+    /// Replaces the phones' votes, and keeps the hands.
+    pub(crate) fn with_phones(self, phones: &[u32]) -> Tally {
+        let phones = phones.iter().copied().chain(std::iter::repeat(0));
+        let votes = (0..self.choices.len()).zip(phones);
+        let votes = votes.map(|(choice, phones)| phones.saturating_add(self.hands.of(choice)));
+        Tally { votes: votes.collect(), ..self }
+    }
+
+    /// Changes the number of hands for one choice.
+    pub(super) fn with_hands(mut self, choice: usize, count: u32) -> Tally {
+        let phones = self.phones();
+        let counts = (0..self.choices.len())
+            .map(|nth| if nth == choice { count } else { self.hands.of(nth) })
+            .collect();
+        self.hands = Hands { counts, revision: self.hands.revision.saturating_add(1) };
+        self.with_phones(&phones)
+    }
+
+    fn phones(&self) -> Vec<u32> {
+        let votes = self.votes.iter().enumerate();
+        votes.map(|(choice, votes)| votes.saturating_sub(self.hands.of(choice))).collect()
+    }
+
+    /// Takes what is new in another copy of this row. No phone ever takes its vote back, so the copy with fewer
+    /// phones is outdated. The hands are those of the later revision.
+    pub(crate) fn update(&mut self, other: Tally) {
+        let phones = |tally: &Tally| tally.phones().into_iter().map(u64::from).sum::<u64>();
+        let has_later_hands = other.hands.revision >= self.hands.revision;
+        let hands = if has_later_hands { &other.hands } else { &self.hands }.clone();
+        let truth = if other.truth.is_empty() { &self.truth } else { &other.truth }.clone();
+        let fuller = if phones(&other) >= phones(self) { other } else { self.clone() };
+        let phones = fuller.phones();
+        *self = Tally { hands, truth, ..fuller }.with_phones(&phones);
+    }
+
+    pub(crate) fn voters(&self) -> u64 {
         self.votes.iter().map(|it| u64::from(*it)).sum()
     }
 
@@ -121,7 +202,13 @@ impl Tally {
         let truth = Vec::from_iter(truth.take(if self.is_exercise() { 1 } else { usize::MAX }));
         [
             self.title.say(lang).to_owned(),
-            self.asks.say(lang).to_owned(),
+            match self.asking {
+                0 => self.asks.say(lang).to_owned(),
+                before => fill(
+                    ASKED_AGAIN.say(lang),
+                    &[self.asks.say(lang), &before.saturating_add(1).to_string()],
+                ),
+            },
             match goal_with_id(&self.question) {
                 Some(goal) => goal.reason.say(lang).into(),
                 None => truth.join(OR.say(lang)),
@@ -135,7 +222,7 @@ impl Tally {
 /// Lists the classes that have voted, the latest first.
 pub(crate) fn cohorts(results: &[Tally]) -> Vec<&Cohort> {
     let mut all: Vec<&Cohort> = Vec::new();
-    for Tally { cohort, .. } in results.iter().rev() {
+    for Tally { cohort, .. } in results.iter().rev().filter(|tally| tally.voters() > 0) {
         if !all.contains(&cohort) {
             all.insert(all.partition_point(|later| later.date >= cohort.date), cohort);
         }
@@ -143,9 +230,10 @@ pub(crate) fn cohorts(results: &[Tally]) -> Vec<&Cohort> {
     all
 }
 
-/// Lists a class's questions by ascending share of right votes, with polls last.
+/// Lists a class's questions that have votes, by ascending share of right votes, with polls last.
 pub(crate) fn hardest_first<'r>(results: &'r [Tally], cohort: &Cohort) -> Vec<&'r Tally> {
-    let mut all: Vec<&Tally> = results.iter().filter(|tally| tally.cohort == *cohort).collect();
+    let mut all: Vec<&Tally> =
+        results.iter().filter(|tally| tally.cohort == *cohort && tally.voters() > 0).collect();
     sorted::sort_by_key(&mut all, |it| it.right().unwrap_or(u64::MAX));
     all
 }

@@ -10,6 +10,7 @@ use crate::page::places::learn::fix::view::TITLE as FIX_IT;
 use crate::page::places::learn::view::lesson::{NEXT, PREVIOUS};
 use crate::page::places::teach::class::Phase;
 use crate::page::places::teach::goal::GoalSlide;
+use crate::page::places::teach::results::Tally;
 use crate::page::state::State;
 
 const OPENING: Text = Text::new("The opening", "开场");
@@ -106,7 +107,7 @@ pub(crate) fn prompt(state: &State) -> Vec<String> {
         add(CLASS.say(lang), status);
         add(SOLUTION.say(lang), goal.reason.say(lang).into());
     }
-    add(SO_FAR.say(lang), votes(state, &lesson_state));
+    add(SO_FAR.say(lang), votes(state));
     if let Some(answer) = lesson_state.answer(lang)
         && (!state.shows_question() || lesson_state.question(lang).is_none())
     {
@@ -151,22 +152,12 @@ pub(crate) fn prompt(state: &State) -> Vec<String> {
 }
 
 /// Lists each choice with its votes, while a class is at a question or at Fix it.
-fn votes(state: &State, lesson_state: &LessonState) -> String {
-    let (lang, mut lines) = (state.lang, Vec::new());
-    if !state.leads() || !state.shows_question() {
-        return String::new();
-    }
-    let mut add = |choice: &str, count: u32| lines.push(labelled(lang, choice, &count.to_string()));
-    if let Some((fix_it, attempts)) = lesson_state.fix_it().zip(state.attempts()) {
-        for (nth, fix) in fix_it.fixes.iter().enumerate() {
-            add(fix.title.say(lang), attempts.votes(nth));
-        }
-    } else if let Some(asked) = lesson_state.question(lang) {
-        for (nth, choice) in asked.choices.iter().enumerate() {
-            add(choice, lesson_state.votes().get(nth).copied().unwrap_or(0));
-        }
-    }
-    lines.join("\n")
+fn votes(state: &State) -> String {
+    let tally = if state.leads() && state.shows_question() { state.open_tally() } else { None };
+    let (lang, Tally { choices, votes, .. }) = (state.lang, tally.unwrap_or_default());
+    let lines = choices.iter().zip(votes);
+    let lines = lines.map(|(choice, count)| labelled(lang, choice.say(lang), &count.to_string()));
+    Vec::from_iter(lines).join("\n")
 }
 
 /// Tells what the next press shows.

@@ -49,7 +49,7 @@ pub(crate) struct Attempts {
     pub(super) draft_in: Option<Editor>,
     #[serde(default)]
     pub(super) ballot: Ballot,
-    /// The names of the lesson's fixes, in ballot order. If empty, the names from [`released`] apply.
+    /// The names of the lesson's fixes. If empty, the names from [`released`] apply.
     #[serde(default)]
     offered: Vec<String>,
     /// The fixes that the lesson has gained since the first pick.
@@ -159,7 +159,7 @@ impl AttemptsByLesson {
         }
     }
 
-    pub(crate) fn forget_votes(&mut self, place: Place) {
+    pub(crate) fn reopen_voting(&mut self, place: Place) {
         for attempts in self.0.iter_mut().filter(|attempts| attempts.subject.place == place) {
             attempts.ballot = Ballot::default();
         }
@@ -217,7 +217,7 @@ impl Attempts {
         picks.for_each(|attempt| attempt.rounds = vec![None]);
     }
 
-    /// Reorders the votes to match the current fixes, `today`, and records which fixes are new.
+    /// Records which of the current fixes, `today`, are new.
     fn follow_fixes(&mut self, today: &[String]) {
         if self.offered.is_empty() {
             self.offered = released::fixes(&self.subject.lesson);
@@ -226,7 +226,6 @@ impl Attempts {
         if self.offered.is_empty() {
             return;
         }
-        self.ballot.reorder(&self.offered, today);
         if !self.tried.is_empty() {
             self.new.extend(today.iter().filter(|name| !self.offered.contains(name)).cloned());
         }

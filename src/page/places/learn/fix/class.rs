@@ -11,7 +11,7 @@ use faultline_lessons::listings;
 use serde::{Deserialize, Serialize};
 
 use super::Attempts;
-use super::attempts::Subject;
+use super::attempts::{OWN, Subject};
 use crate::page::places::teach::class::{Bilingual, Phase, Shown};
 use crate::page::places::teach::results::Tally;
 use crate::page::state::notice::Notice;
@@ -19,46 +19,22 @@ use crate::page::state::{DisplayMode, State};
 
 const QUESTION: Text = Text::new("Which fix do you trust?", "你信得过哪个修复方案？");
 
-/// A class's votes for each fix.
+/// The progress of a class's vote on the fixes. The votes themselves are in the results.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Ballot {
-    pub(super) hands: Vec<u32>,
-    phones: Vec<u32>,
     /// The voting phase while the list of fixes is shown. Voting is also closed while a fix is on the stage.
     phase: Phase,
 }
 
 impl Default for Ballot {
     fn default() -> Ballot {
-        Ballot { hands: Vec::new(), phones: Vec::new(), phase: Phase::Open }
-    }
-}
-
-impl Ballot {
-    pub(super) fn votes(&self, nth: usize) -> u32 {
-        let [hands, phones] =
-            [&self.hands, &self.phones].map(|counts| counts.get(nth).copied().unwrap_or(0));
-        hands.saturating_add(phones)
-    }
-
-    /// Reorders the votes from the fixes `before` to the fixes `now`. Votes for a removed fix
-    /// remain only in the class's results.
-    pub(super) fn reorder(&mut self, before: &[String], now: &[String]) {
-        for counts in [&mut self.hands, &mut self.phones] {
-            if !counts.is_empty() {
-                let count = |name| counts.get(before.iter().position(|old| old == name)?).copied();
-                *counts = now.iter().map(|name| count(name).unwrap_or(0)).collect();
-            }
-        }
-    }
-
-    pub(super) fn voters(&self) -> u32 {
-        self.hands.iter().chain(&self.phones).fold(0, |all, count| all.saturating_add(*count))
+        Ballot { phase: Phase::Open }
     }
 }
 
 /// A slide of Fix it.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub(crate) enum FixSlide {
     List(Phase),
     /// The fix of this name under the lesson's faults, and then under the search's.
@@ -68,10 +44,6 @@ pub(crate) enum FixSlide {
 impl Attempts {
     pub(crate) fn phase(&self) -> Phase {
         if self.chosen.is_some() { Phase::Counted } else { self.ballot.phase }
-    }
-
-    pub(crate) fn votes(&self, nth: usize) -> u32 {
-        self.ballot.votes(nth)
     }
 
     fn answer(&self, fix: &Fix) -> Option<&FixVerdict> {
@@ -90,14 +62,14 @@ impl Attempts {
     }
 
     /// Lists the slides, with the fixes in order of votes. Ties go to the fix that the trainer picked first.
-    fn slides(&self, fixes: &[Fix]) -> Vec<FixSlide> {
+    fn slides(&self, fixes: &[Fix], tally: &Tally) -> Vec<FixSlide> {
         let mut ranked: Vec<(usize, &Fix)> = fixes.iter().enumerate().collect();
         sorted::sort_by_key(&mut ranked, |(nth, fix)| {
             let picked = self.tried.iter().take_while(|attempt| attempt.name != fix.name).count();
-            (u32::MAX - self.ballot.votes(*nth), picked)
+            (u32::MAX - tally.votes.get(*nth).copied().unwrap_or(0), picked)
         });
         let mut slides = vec![FixSlide::List(Phase::Open)];
-        if self.ballot.voters() > 0 {
+        if tally.voters() > 0 {
             slides.push(FixSlide::List(Phase::Counted));
         }
         slides.extend(ranked.into_iter().map(|(_, fix)| FixSlide::Fix(fix.name.clone())));
@@ -107,7 +79,7 @@ impl Attempts {
 }
 
 impl State {
-    pub(super) fn has_audience(&self) -> bool {
+    pub(crate) fn has_audience(&self) -> bool {
         self.leads() || self.guise == DisplayMode::Presented
     }
 
@@ -117,18 +89,19 @@ impl State {
             return None;
         }
         let attempts = self.attempts()?;
-        let slides = attempts.slides(&self.run().lesson_state()?.fix_it()?.fixes);
+        let slides =
+            attempts.slides(&self.run().lesson_state()?.fix_it()?.fixes, &self.fix_tally()?);
         let here = slides.iter().position(|slide| *slide == attempts.slide()).unwrap_or(0);
         slides.get(if onward { here + 1 } else { here.checked_sub(1)? }).cloned()
     }
 
     /// Handles a press of the slide clicker. `was_warned` means that the previous press stopped at the open vote.
     pub(crate) fn lead_fix(&mut self, slide: FixSlide, onward: bool, was_warned: bool) {
-        let is_unanswered =
-            |attempts: &Attempts| attempts.phase() == Phase::Open && attempts.ballot.voters() == 0;
+        let is_unanswered = self.attempts().is_some_and(|attempts| attempts.phase() == Phase::Open)
+            && self.fix_tally().is_some_and(|tally| tally.voters() == 0);
         if onward && self.is_under_way() {
             self.come_back();
-        } else if !was_warned && self.attempts().is_some_and(is_unanswered) {
+        } else if !was_warned && is_unanswered {
             // Some clickers send two presses for one.
             self.notice = Some(Notice::Asking);
         } else {
@@ -163,27 +136,15 @@ impl State {
         }
     }
 
-    pub(crate) fn count_fix_hands(&mut self, nth: usize, count: u32) {
-        self.change_attempts(&|attempts, fixes| {
-            attempts.ballot.hands.resize(fixes.len(), 0);
-            if let Some(hands) = attempts.ballot.hands.get_mut(nth) {
-                *hands = count;
-            }
-        });
-        self.note_fix_votes();
+    /// Returns the slide that another browser can show too, which excludes the trainer's own fix.
+    pub(crate) fn shared_fix_slide(&self) -> Option<FixSlide> {
+        Some(self.attempts()?.slide()).filter(|slide| *slide != FixSlide::Fix(OWN.into()))
     }
 
-    /// Records the phones' votes if `question` identifies the open Fix it.
-    pub(crate) fn count_fix_phones(&mut self, question: &str, counts: &[u32]) {
-        if self.fix_tally().is_some_and(|tally| tally.question == question) {
-            self.change_attempts(&|attempts, _| attempts.ballot.phones = counts.to_vec());
-            self.note_fix_votes();
-        }
-    }
-
-    pub(super) fn note_fix_votes(&mut self) {
+    /// Marks the right answers in the results, once the search has judged the fixes.
+    pub(super) fn note_fix_verdicts(&mut self) {
         if self.leads()
-            && let Some(tally) = self.fix_tally()
+            && let Some(tally) = self.fix_tally().filter(|tally| tally.voters() > 0)
         {
             self.note_tally(tally);
         }
@@ -191,7 +152,7 @@ impl State {
 
     /// Tallies the vote. Every fix that works is a right answer, but no answer is marked right
     /// until all verdicts are known.
-    fn fix_tally(&self) -> Option<Tally> {
+    pub(crate) fn fix_tally(&self) -> Option<Tally> {
         let (attempts, lesson_state) = (self.attempts()?, self.run().lesson_state()?);
         let (lesson, fixes) = (lesson_state.lesson(), &lesson_state.fix_it()?.fixes);
         let works = |fix: &Fix| match attempts.answer(fix) {
@@ -202,28 +163,30 @@ impl State {
             None => Some(matches!(fix.expected?, Expected::Remains | Expected::Holds)),
         };
         let is_known = fixes.iter().all(|fix| works(fix).is_some());
-        Some(Tally {
-            cohort: self.teach.cohort.clone(),
-            // No question of a script can have this name.
-            question: lesson_state.vote_id("#fix"),
-            title: Bilingual::of(|lang| lesson.title(lang).to_owned()),
-            asks: Bilingual::of(|lang| QUESTION.say(lang).to_owned()),
-            choices: fixes
-                .iter()
-                .map(|fix| Bilingual::of(|lang| fix.title.say(lang).to_owned()))
-                .collect(),
-            truth: (0..fixes.len())
-                .filter(|nth| is_known && works(&fixes[*nth]) == Some(true))
-                .collect(),
-            votes: (0..fixes.len()).map(|nth| attempts.ballot.votes(nth)).collect(),
-        })
+        Some(
+            self.with_votes(Tally {
+                // No question of a script can have this name.
+                question: lesson_state.vote_id("#fix"),
+                title: Bilingual::of(|lang| lesson.title(lang).to_owned()),
+                asks: Bilingual::of(|lang| QUESTION.say(lang).to_owned()),
+                choices: fixes
+                    .iter()
+                    .map(|fix| Bilingual::of(|lang| fix.title.say(lang).to_owned()))
+                    .collect(),
+                truth: (0..fixes.len())
+                    .filter(|nth| is_known && works(&fixes[*nth]) == Some(true))
+                    .collect(),
+                ..Tally::default()
+            }),
+        )
     }
 
     /// Fills in the phones' screen. While they vote, each choice has its diff below its first line.
     pub(crate) fn shown_fixes(&self, shown: Shown) -> Option<Shown> {
         let (attempts, lesson_state) = (self.attempts()?, self.run().lesson_state()?);
         let (setup, fix_it) = (&lesson_state.lesson().script.setup, lesson_state.fix_it()?);
-        let Tally { question, asks, choices, truth, .. } = self.fix_tally()?;
+        let tally = self.fix_tally()?;
+        let Tally { asks, choices, truth, .. } = tally.clone();
         let text = Bilingual::of(|lang| {
             [
                 super::view::GOAL.say(lang),
@@ -233,8 +196,7 @@ impl State {
             ]
             .concat()
         });
-        let mut shown =
-            Shown { question, asks, choices, text, hands: attempts.ballot.hands.clone(), ..shown };
+        let mut shown = Shown { asks, choices, text, ..shown }.with_question(tally);
         for (choice, fix) in shown.choices.iter_mut().zip(&fix_it.fixes) {
             match (shown.phase, attempts.answer(fix)) {
                 (Phase::Open, _) => {

@@ -96,12 +96,7 @@ impl State {
             if attempts.renew_attack(&attempt.name) {
                 self.reload_fix_run(&subject);
             }
-            // A verdict changes the results only in the user's own lessons. In other lessons, this
-            // would count an earlier day's ballot again.
-            if self.run().lesson_state().is_some_and(|lesson_state| lesson_state.lesson().is_own())
-            {
-                self.note_fix_votes();
-            }
+            self.note_fix_verdicts();
         }
         self.judge_next();
     }

@@ -14,7 +14,7 @@ use crate::page::shell::place::{Editor, Place};
 use crate::page::shell::saved::{restore, save};
 use crate::page::shell::scripts;
 use crate::page::state::message::Message;
-use crate::page::state::{Act, LabAct, OpenRun, State};
+use crate::page::state::{Act, CourseAct, LabAct, OpenRun, State};
 
 /// A lesson that ends with Fix it.
 const LESSON: &str = "\
@@ -240,16 +240,6 @@ fn a_watched_attack_ends_when_the_changed_fix_stands_it() {
 }
 
 #[test]
-fn votes_follow_their_fixes_when_the_lesson_gains_one() {
-    let mut page = own_script_at_fix();
-    page.count_fix_hands(0, 3);
-    page.count_fix_hands(2, 9);
-    let first = r"fix[key] Use one key\nwith set key per-order\nfix[lease]";
-    let page = after_an_edit(&page, "fix[lease]", first);
-    assert_eq!(page.attempts().unwrap().ballot.hands, [0, 3, 0, 9]);
-}
-
-#[test]
 fn a_fault_made_by_hand_in_the_run_of_a_fix_is_kept() {
     let mut page = at_fix();
     page.fix(LEASE);
@@ -337,8 +327,20 @@ fn a_late_answer_adds_no_slide_to_the_way_back() {
 #[test]
 fn votes_on_the_fixes_outlive_a_reload_but_not_their_class() {
     let mut page = reloaded(&after_a_vote());
-    assert_eq!(page.attempts().unwrap().ballot.voters(), 12);
-    page.act(Act::OpenLesson(own::adopt(LESSON).unwrap().id));
-    page.act(NEXT);
-    assert_eq!(page.attempts().unwrap().ballot.voters(), 0);
+    assert_eq!(page.open_tally().unwrap().votes, [3, 0, 9]);
+    let fix_it = page.route();
+    page.act(Act::Course(CourseAct::Present));
+    page.go(&fix_it);
+    assert_eq!(page.open_tally().unwrap().votes, [0; 3]);
+}
+
+#[test]
+fn a_vote_on_changed_fixes_has_a_row_of_its_own() {
+    let mut page = own_script_at_fix();
+    page.count_hands(2, 9);
+    let first = r"fix[key] Use one key\nwith set key per-order\nfix[lease]";
+    let mut page = after_an_edit(&page, "fix[lease]", first);
+    page.count_hands(0, 3);
+    let votes = Vec::from_iter(page.teach.results.iter().map(|tally| &tally.votes[..]));
+    assert_eq!(votes, [&[0, 0, 9][..], &[3, 0, 0, 0]]);
 }

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::terms::{explained, terms_of};
 use crate::page::places::teach::class::Phase;
+use crate::page::places::teach::results::Tally;
 use crate::page::state::{Act, DisplayMode, State};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::on_click;
@@ -16,6 +17,13 @@ use crate::page::widgets::prose::prose;
 const COUNT: Text = Text::new("Count hands", "统计举手人数");
 const HANDS: Text = Text::new("Hands", "举手人数");
 const VOTED: Text = Text::new("Votes: {}. Phones: {}.", "{} 票，{} 部手机");
+const CLOSED: Text =
+    Text::new(" Voting is closed: the class has seen the answer.", "。答案已揭晓，投票已结束。");
+const ASK_AGAIN: Text = Text::new("Ask again", "重新投票");
+const KEEPS_VOTES: Text = Text::new(
+    "Start a new vote. The results keep the votes so far.",
+    "发起新一轮投票，已有的票数保留在答题结果里。",
+);
 const NEW: Text = Text::new(
     "This question is new since you last answered here.",
     "这道题是新的，你上次作答时还没有。",
@@ -36,22 +44,21 @@ pub(crate) fn question(
     act: &Callback<Act>,
 ) -> Html {
     let lang = state.lang;
-    let (votes, hands) = (lesson_state.votes(), lesson_state.hands(lesson_state.number()));
-    let voters = votes.iter().sum();
+    let tally = if state.has_audience() { state.open_tally() } else { None }.unwrap_or_default();
     let phase = state.phase();
     let (is_open, is_over) = (phase == Some(Phase::Open), phase == Some(Phase::Counted));
     let types = state.counts && is_open;
     let choice = |(at, text): (usize, &String)| {
-        let count = votes.get(at).copied().unwrap_or_default();
+        let count = tally.votes.get(at).copied().unwrap_or_default();
         html! {
             <div class="choice">
                 <button type="button" aria-pressed={(lesson_state.prediction() == Some(at)).to_string()}
                     aria-keyshortcuts={(!types && at < 9).then(|| (at + 1).to_string())}
                     tabindex={types.then_some("-1")} onclick={on_click(act, Act::Predict(at))}>{ text }</button>
                 if types {
-                    { hands_field(lang, text, at, hands, act) }
+                    { hands_field(lang, text, at, &tally.hands.counts, act) }
                 } else if is_over {
-                    <b>{ count }</b>{ bar(count, voters) }
+                    <b>{ count }</b>{ bar(count, tally.voters()) }
                 }
             </div>
         }
@@ -69,7 +76,7 @@ pub(crate) fn question(
                 { for asked.choices.iter().enumerate().map(choice) }
             </div>
             { terms_of(lesson_state, lang, &labels) }
-            if !is_over { { turnout(state, voters, act) } }
+            if !is_over { { turnout(state, &tally, act) } }
         </div>
     }
 }
@@ -94,29 +101,35 @@ pub(crate) fn hands_field(
     }
 }
 
-/// Says how many have voted so far, and offers to count hands.
-pub(crate) fn turnout(state: &State, voters: u32, act: &Callback<Act>) -> Html {
-    let lang = state.lang;
+/// Says how many have voted so far, and offers to count hands or to ask again.
+pub(crate) fn turnout(state: &State, tally: &Tally, act: &Callback<Act>) -> Html {
+    let (lang, is_closed) = (state.lang, state.is_voting_over(tally));
     html! {
         <>
             if let Some(class) = &state.class {
-                <p class="gloss" role="status">{ fill(VOTED.say(lang), &[voters.to_string(), class.phones.to_string()]) }</p>
+                <p class="gloss" role="status">
+                    { fill(VOTED.say(lang), &[tally.voters().to_string(), class.phones.to_string()]) }
+                    if is_closed { { CLOSED.say(lang) } }
+                </p>
             }
             if state.guise == DisplayMode::Presented && !state.counts {
                 <button type="button" class="link" onclick={on_click(act, Act::CountHands)}>{ COUNT.say(lang) }</button>
+            }
+            if is_closed || tally.voters() > 0 {
+                <button type="button" class="link ask-again" title={KEEPS_VOTES.say(lang)} onclick={on_click(act, Act::AskAgain)}>{ ASK_AGAIN.say(lang) }</button>
             }
         </>
     }
 }
 
-pub(crate) fn bar(count: u32, voters: u32) -> Html {
+pub(crate) fn bar(count: u32, voters: u64) -> Html {
     html! { <progress aria-hidden="true" max={voters.max(1).to_string()} value={count.to_string()} /> }
 }
 
 pub(crate) fn revealed(lesson_state: &LessonState, lang: Lang, verdict: &Revealed) -> Html {
     let Revealed { question, predicted, votes, truth, why } = verdict;
     let is_right = predicted.as_ref().map(|(_, right)| *right);
-    let voters: u32 = votes.iter().map(|it| it.count).sum();
+    let voters: u64 = votes.iter().map(|choice| u64::from(choice.count)).sum();
     let word = match is_right {
         Some(true) => RIGHT_ANSWER.say(lang).to_owned(),
         Some(false) => NOT_QUITE.say(lang).to_owned(),

@@ -73,21 +73,14 @@ pub(crate) struct Work {
 pub(crate) struct Exercises {
     /// An exercise outside the course's plan. Its slide covers the slide at which the trainer set it.
     pub(crate) unplanned: Option<Exercise>,
-    /// The number of classes begun so far, with which the server keeps their solutions apart.
+    /// The number of classes begun so far, with which the server keeps their votes and solutions apart.
     pub(crate) round: u32,
     /// The exercise whose solution names are revealed. They are hidden at first, since they would
     /// help students who are still working.
     pub(super) named: Option<Exercise>,
-    standing: Option<SolutionCounts>,
+    pub(super) standing: Option<SolutionCounts>,
     pub(crate) watched: Option<ProjectedRun>,
     pub(super) goal: PresentedGoal,
-}
-
-impl Exercises {
-    pub(super) fn begin_round(&mut self) {
-        self.round = self.round.wrapping_add(1);
-        self.named = None;
-    }
 }
 
 /// A run on the projector beside the course: a student's solution, the review's sample solution, or a part's variation.
@@ -119,21 +112,6 @@ impl State {
         let id = self.exercise().map(Exercise::id).or_else(|| self.class_goal())?;
         let Exercises { standing, round, .. } = &self.teach.exercises;
         standing.as_ref().filter(|known| known.round == *round && known.tally.question == id)
-    }
-
-    /// Adds the server's counts to the results, including solutions that arrive after the slide was left.
-    pub(super) fn receive_solution_counts(&mut self, standing: Option<SolutionCounts>) {
-        let before = std::mem::replace(&mut self.teach.exercises.standing, standing.clone());
-        // After a reload, the first count may be yesterday's.
-        let is_news = before != standing && (before.is_some() || self.standing().is_some());
-        if let Some(SolutionCounts { round, tally, effort, .. }) = standing
-            && round == self.teach.exercises.round
-            && is_news
-        {
-            for tally in [tally, effort] {
-                self.note_tally(Tally { cohort: self.teach.cohort.clone(), ..tally });
-            }
-        }
     }
 
     pub(super) fn watch_solution(&mut self, group: usize) -> Option<()> {

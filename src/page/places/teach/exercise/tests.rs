@@ -5,7 +5,7 @@ use faultline_lab::json;
 
 use super::*;
 use crate::page::places::teach::TeachMessage;
-use crate::page::places::teach::class::ClassReport;
+use crate::page::places::teach::class::{ClassReport, Shown};
 use crate::page::places::teach::course::built_in;
 use crate::page::places::teach::results::{cohorts, csv};
 use crate::page::places::teach::speaker::prompt;
@@ -34,9 +34,11 @@ fn hear_solutions(page: &mut State) {
     let (truth, votes) = (vec![0], vec![3, 1]);
     let tally = Tally { question: shown.exercise, choices, truth, votes, ..Tally::default() };
     let runs = vec!["run lock/row\nat 0s submit order 42\nplay 5 steps".into()];
-    let standing =
-        Some(SolutionCounts { round: shown.round, tally, runs, ..SolutionCounts::default() });
+    let (round, rows) = (shown.round, vec![tally.clone()]);
+    let standing = Some(SolutionCounts { round, tally, runs, ..SolutionCounts::default() });
     page.update(Message::Act(Act::Class(json::write(&ClassReport {
+        shown: Shown { round, ..Shown::default() },
+        rows,
         standing,
         ..ClassReport::default()
     }))));

@@ -120,8 +120,6 @@ pub(crate) fn take_turns(run: &mut Timeline, nodes: &[u8]) -> Result<(), Refusal
 /// The server's count of a class's tries at a goal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct GoalCounts {
-    /// The slide that the trainer has shown last, for a page that was reloaded.
-    pub(crate) slide: GoalSlide,
     pub(crate) tries: usize,
     pub(crate) first_tries: Vec<GoalTry>,
     /// The commonest orders among the first tries, each with its count and result.
@@ -160,7 +158,7 @@ impl State {
     }
 
     /// Returns the current slide of the class's goal, unless another slide covers it.
-    pub(super) fn goal_slide(&self) -> Option<GoalSlide> {
+    pub(crate) fn goal_slide(&self) -> Option<GoalSlide> {
         let exercises = &self.teach.exercises;
         self.class_goal()?;
         (self.slide_position == SlidePosition::Lesson && exercises.unplanned.is_none())
@@ -261,11 +259,7 @@ impl State {
     pub(super) fn shown_goal(&self, lesson_state: &LessonState, shown: Shown) -> Option<Shown> {
         let goal = lesson_state.goal_texts()?;
         Some(Shown {
-            // The previous question may be answered after the goal. The server keeps its votes as
-            // long as this id is unchanged.
-            question: lesson_state.question_id(lesson_state.number() - 1).unwrap_or_default(),
             exercise: self.class_goal().unwrap_or_default(),
-            round: self.teach.exercises.round,
             goal_slide: self.teach.exercises.goal.slide,
             asks: Bilingual::of(|lang| goal.text.say(lang).into()),
             text: Bilingual::of(|lang| goal.premise.say(lang).into()),

@@ -8,7 +8,7 @@ use crate::page::places::teach::exercise::SolutionCounts;
 use crate::page::places::teach::results::Tally;
 use crate::page::places::teach::speaker::prompt;
 use crate::page::shell::saved::{restore, save};
-use crate::page::state::Act;
+use crate::page::state::{Act, DisplayMode};
 
 const BLOCKED: &str = "in-doubt-for-ever/votes/goal";
 const ON: Act = Act::Clicker { onward: true };
@@ -22,9 +22,14 @@ fn presenting(goal: &str) -> State {
 }
 
 fn hear(page: &mut State, counts: GoalCounts) {
+    hear_at(page, Shown::default(), counts);
+}
+
+/// Reports the counts from a server that has this screen.
+fn hear_at(page: &mut State, shown: Shown, counts: GoalCounts) {
     let tally = Tally { question: page.goal_work().unwrap().exercise, ..Tally::default() };
     let standing = Some(SolutionCounts { tally, goal: Some(counts), ..SolutionCounts::default() });
-    page.act(Act::Class(json::write(&ClassReport { standing, ..ClassReport::default() })));
+    page.act(Act::Class(json::write(&ClassReport { shown, standing, ..ClassReport::default() })));
 }
 
 /// Tells whether the projector has the first tries, the window, and a winning run.
@@ -48,11 +53,9 @@ fn each_press_reveals_one_thing_which_a_reload_keeps_and_previous_takes_back() {
     assert!(prompt(&page).last().unwrap().contains("the first tries show"));
     let slides = [[false; 3], [true, false, false], [true, true, false], [true; 3]];
     for expected in slides {
-        let mut reloaded = restore(&save(&page), State::new(Lang::En, true)).unwrap();
-        hear(
-            &mut reloaded,
-            GoalCounts { slide: page.shown().unwrap().goal_slide, ..counts.clone() },
-        );
+        let fresh = State { guise: DisplayMode::Presented, ..State::new(Lang::En, true) };
+        let mut reloaded = restore(&save(&page), fresh).unwrap();
+        hear_at(&mut reloaded, page.shown().unwrap(), counts.clone());
         assert_eq!([revealed(&page), revealed(&reloaded)], [expected; 2]);
         assert_eq!(page.goal_work().unwrap().solution == json::write(&winner), expected[2]);
         page.act(ON);
@@ -103,20 +106,6 @@ fn after_a_goal_the_phones_keep_its_result_and_not_the_vote_before_it() {
         (shown.phase, shown.exercise.as_str(), shown.goal_slide),
         (Phase::Reading, GOAL, GoalSlide::WinningRun)
     );
-}
-
-#[test]
-fn a_second_browser_goes_on_with_the_servers_round() {
-    let mut page = presenting(BLOCKED);
-    let tally = Tally { question: BLOCKED.into(), ..Tally::default() };
-    let goal = Some(GoalCounts { tries: 3, ..GoalCounts::default() });
-    let standing = Some(SolutionCounts { round: 7, tally, goal, ..SolutionCounts::default() });
-    page.act(Act::Class(json::write(&ClassReport {
-        server: "first".into(),
-        standing,
-        ..ClassReport::default()
-    })));
-    assert_eq!((page.shown().unwrap().round, page.goal_counts().unwrap().tries), (7, 3));
 }
 
 #[test]

@@ -3,13 +3,16 @@
 //! A course has its title, then its lessons, each followed by the plan's slides. A lesson has its opening, then its
 //! parts. A part has up to four kinds of slide: its text, Fix it, its question, and the votes.
 
+use serde::{Deserialize, Serialize};
+
 use super::class::{Phase, Stage};
 use crate::page::places::learn::fix::FixSlide;
 use crate::page::shell::place::Place;
 use crate::page::state::{DisplayMode, State};
 
 /// The position of the shown slide, relative to the open lesson.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub(crate) enum SlidePosition {
     /// The course's title, before its first lesson.
     Title,
@@ -169,7 +172,7 @@ impl State {
         self.teach.responses.iter().map(|(id, _)| *id).take_while(|id| *id != here).last()
     }
 
-    /// Opens another lesson for the same class, which keeps its votes and the fixes that it has tried.
+    /// Opens another lesson for the same class, which keeps its predictions and the fixes that it has tried.
     pub(super) fn turn_to_lesson(&mut self, id: &str) {
         let left = self
             .run()

@@ -53,10 +53,8 @@ pub(crate) fn ClassConnection(ClassConnectionProps { shown }: &ClassConnectionPr
     use_effect_with((), move |()| spawn_local(keep_in_touch(queue, act, set_away)));
     use_effect_with(shown.clone(), move |shown| {
         if let Some(shown) = shown {
-            // The latest screen replaces unsent screens, except those with answers, from which the
-            // phones' scores are computed.
             let mut unsent = unsent.borrow_mut();
-            unsent.retain(|earlier| !earlier.truth.is_empty());
+            unsent.retain(|earlier| earlier.is_needed_before(shown));
             unsent.push(Rc::new(shown.clone()));
         }
     });

@@ -37,7 +37,7 @@ pub(crate) fn use_speaker(state: &State, send: &Callback<Message>) {
     let presents = state.guise == DisplayMode::Presented;
     let asked = use_state(|| 0.0);
     let channel = use_memo(presents, |presents| {
-        presents.then(|| BroadcastChannel::new(CHANNEL).ok()).flatten()
+        (*presents && cfg!(target_arch = "wasm32")).then(|| BroadcastChannel::new(CHANNEL).ok())?
     });
     use_effect_with((presents, send.clone()), {
         let (channel, asked) = (channel.clone(), asked.setter());

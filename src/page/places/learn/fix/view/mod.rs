@@ -16,6 +16,7 @@ use super::{Attempts, FixMessage};
 use crate::page::places::learn::view::question::turnout;
 use crate::page::places::learn::view::terms::{explained, terms_of};
 use crate::page::places::teach::class::Phase;
+use crate::page::places::teach::results::Tally;
 use crate::page::player::run::Run;
 use crate::page::questions::fixes::diff::CodeDiff;
 use crate::page::state::message::Message;
@@ -47,10 +48,10 @@ pub(crate) fn fix_it(state: &State, act: &Callback<Act>) -> Option<Html> {
     let (run, attempts) = (state.run().clone(), Rc::new(state.attempts()?.clone()));
     let states = (!state.judging.has_failed).then_some(state.judging.states);
     let phase = state.has_audience().then(|| attempts.phase());
-    let turnout =
-        (phase == Some(Phase::Open)).then(|| turnout(state, attempts.ballot.voters(), act));
+    let tally = if phase.is_some() { state.fix_tally() } else { None }.unwrap_or_default();
+    let turnout = (phase == Some(Phase::Open)).then(|| turnout(state, &tally, act));
     Some(
-        html! { <Fixes {run} {attempts} {states} {phase} counts_hands={state.counts} {turnout} /> },
+        html! { <Fixes {run} {attempts} {states} {phase} {tally} counts_hands={state.counts} {turnout} /> },
     )
 }
 
@@ -81,6 +82,7 @@ struct FixesProps {
     states: Option<u64>,
     /// The phase of the vote, if there is an audience.
     phase: Option<Phase>,
+    tally: Tally,
     counts_hands: bool,
     turnout: Option<Html>,
 }

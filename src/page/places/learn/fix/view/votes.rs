@@ -10,13 +10,18 @@ use crate::page::state::message::Message;
 impl CardContext<'_> {
     /// Draws the field for a fix's hands, or its votes once voting is over.
     pub(super) fn votes(&self, nth: usize, title: &str) -> Option<Html> {
-        let ballot = &self.props.attempts.ballot;
+        let tally = &self.props.tally;
         let votes = match self.props.phase? {
-            Phase::Open if self.props.counts_hands => {
-                hands_field(self.lang, title, nth, &ballot.hands, &self.send.reform(Message::Act))
-            }
-            Phase::Counted | Phase::Answered if ballot.voters() > 0 => {
-                html! { <>{ bar(ballot.votes(nth), ballot.voters()) }<b>{ ballot.votes(nth) }</b></> }
+            Phase::Open if self.props.counts_hands => hands_field(
+                self.lang,
+                title,
+                nth,
+                &tally.hands.counts,
+                &self.send.reform(Message::Act),
+            ),
+            Phase::Counted | Phase::Answered if tally.voters() > 0 => {
+                let count = *tally.votes.get(nth)?;
+                html! { <>{ bar(count, tally.voters()) }<b>{ count }</b></> }
             }
             _ => return None,
         };

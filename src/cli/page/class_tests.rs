@@ -1,0 +1,419 @@
+//! A whole class without a network: the trainer's browsers, the server's room, and phones.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use faultline_engine::words::Lang;
+use faultline_lab::json;
+use faultline_lessons::plan::{BUILT_IN, Plan};
+use faultline_tiers::by_tier;
+use rand::{RngExt, SeedableRng};
+use rand_pcg::Pcg32;
+use serde_json::{Value, json};
+
+use super::room::Room;
+use super::store::Saved;
+use crate::page::app::{App, AppProps};
+use crate::page::places::teach::TeachMessage;
+use crate::page::places::teach::class::{ClassReport, Phase, Shown};
+use crate::page::places::teach::exercise::Work;
+use crate::page::places::teach::results::{cohorts, csv};
+use crate::page::places::teach::turning::SlidePosition;
+use crate::page::saved::{restore, save};
+use crate::page::state::message::Message;
+use crate::page::state::{Act, DisplayMode, State};
+use crate::page::written;
+
+const ON: Act = Act::Clicker { onward: true };
+const BACK: Act = Act::Clicker { onward: false };
+const QUESTION: &str = "double-spend/what-stops-it";
+
+/// A browser that has opened the trainer's link.
+struct Browser {
+    page: State,
+    unsent: Vec<Shown>,
+    last_shown: Option<Shown>,
+}
+
+impl Browser {
+    fn open(session: Option<&str>) -> Browser {
+        let fresh = State { guise: DisplayMode::Presented, ..State::new(Lang::En, true) };
+        let mut page = match session {
+            Some(session) => restore(session, fresh).unwrap(),
+            None => fresh,
+        };
+        page.teach.today = "2027-01-04".into();
+        Browser { page, unsent: Vec::new(), last_shown: None }
+    }
+
+    /// Returns the page's text.
+    fn text(&self) -> String {
+        let html = written::<App>(AppProps { state: self.page.clone(), size: (0, 0) });
+        html.split('<').filter_map(|piece| Some(piece.split_once('>')?.1)).collect()
+    }
+
+    /// Returns the lines of "Save as CSV".
+    fn results(&self) -> BTreeSet<String> {
+        let results = &self.page.teach.results;
+        csv(results, &cohorts(results), Lang::En).lines().skip(1).map(str::to_owned).collect()
+    }
+
+    /// Describes the slide. Only the browser that plays an exercise's solution shows it, so it is left out.
+    fn slide(&self) -> String {
+        let page = self.page.without_solution().unwrap_or_else(|| self.page.clone());
+        let fix = page.shared_fix_slide();
+        format!(
+            "{:?}",
+            (page.route(), page.slide_position, page.slide(), page.phase(), page.goal_slide(), fix)
+        )
+    }
+}
+
+struct Classroom {
+    server: String,
+    room: Room,
+    browsers: Vec<Browser>,
+    now: Duration,
+}
+
+impl Classroom {
+    /// Presents "Two hours" in one browser.
+    fn presenting() -> Classroom {
+        let (server, room, now) = ("server".into(), Room::default(), Duration::ZERO);
+        let mut class = Classroom { server, room, browsers: Vec::new(), now };
+        class.open_browser(None);
+        class.present();
+        class
+    }
+
+    fn present(&mut self) {
+        let plan = Plan { lessons: BUILT_IN[0].1.into(), ..Plan::default() };
+        self.send(0, Message::Teach(TeachMessage::Present(plan)));
+        self.exchange_all();
+    }
+
+    fn open_browser(&mut self, session: Option<&str>) {
+        self.browsers.push(Browser::open(session));
+        self.exchange_all();
+    }
+
+    fn reload(&mut self, at: usize) {
+        self.browsers[at] = Browser::open(Some(&save(&self.browsers[at].page)));
+        self.exchange(at);
+    }
+
+    fn restart(&mut self) {
+        self.room = json::read(&json::write(&self.room)).unwrap();
+        self.room.migrate();
+    }
+
+    /// Lets a browser handle a message. The server does not know of it yet.
+    fn send(&mut self, at: usize, message: Message) {
+        self.now += Duration::from_millis(10);
+        let Browser { page, unsent, last_shown } = &mut self.browsers[at];
+        page.playback.now_ms = self.now.as_millis() as f64;
+        page.update(message);
+        let shown = page.shown();
+        if let Some(shown) = shown.as_ref().filter(|_| shown != *last_shown) {
+            unsent.retain(|earlier| earlier.is_needed_before(shown));
+            unsent.push(shown.clone());
+        }
+        *last_shown = shown;
+    }
+
+    /// Sends a browser's screens, and fetches the report.
+    fn exchange(&mut self, at: usize) {
+        for shown in self.browsers[at].unsent.drain(..) {
+            self.room.show(json::read(&json::write(&shown)).unwrap());
+        }
+        let report = ClassReport { server: self.server.clone(), ..self.room.report(self.now) };
+        self.send(at, Message::Act(Act::Class(json::write(&report))));
+    }
+
+    fn exchange_all(&mut self) {
+        for at in (0..self.browsers.len()).cycle().take(2 * self.browsers.len()) {
+            self.exchange(at);
+        }
+    }
+
+    fn act(&mut self, at: usize, act: Act) {
+        self.send(at, Message::Act(act));
+        self.exchange_all();
+    }
+
+    fn press_until(&mut self, press: Act, is_there: impl Fn(&Value) -> bool) {
+        for _ in 0..100 {
+            if is_there(&self.phone("watcher")) {
+                return;
+            }
+            self.act(0, press.clone());
+        }
+        panic!("the slide does not come");
+    }
+
+    /// Returns what a phone shows.
+    fn phone(&mut self, device: &str) -> Value {
+        json!(self.room.see(device, self.now))
+    }
+
+    /// Taps a choice of the question that a phone shows. Returns whether the vote is in.
+    fn tap(&mut self, device: &str, choice: usize) -> bool {
+        let seen = self.phone(device);
+        self.room.vote(device, seen["question"].as_str().unwrap(), choice, self.now)
+    }
+
+    /// Opens the exercise that a phone shows. Returns its id if that counts.
+    fn begin_exercise(&mut self, device: &str) -> Option<String> {
+        let exercise = self.phone(device)["drill"]["id"].as_str()?.to_owned();
+        let work = Work { exercise, ..Work::default() };
+        self.room.exercises_mut().begin(&work, device).map(|_| work.exercise)
+    }
+
+    fn let_phones_sleep(&mut self) {
+        self.now += Duration::from_secs(60);
+    }
+
+    #[track_caller]
+    fn assert_shows(&mut self, at: usize, text: &str) {
+        self.exchange_all();
+        let shown = self.browsers[at].text();
+        assert!(shown.contains(text), "no “{text}” in: {shown}");
+    }
+}
+
+fn is_open(question: &str) -> impl Fn(&Value) -> bool {
+    move |seen| seen["question"] == question && seen["phase"] == "open"
+}
+
+#[test]
+fn going_back_from_fix_it_keeps_the_vote_of_a_phone_that_has_left() {
+    let mut class = Classroom::presenting();
+    class.act(0, Act::Follow("teach/double-spend/fix".into()));
+    assert!(class.tap("stays", 0) && class.tap("leaves", 1));
+    class.let_phones_sleep();
+    class.assert_shows(0, "Votes: 2.");
+    let results = class.browsers[0].results();
+
+    class.act(0, BACK);
+    assert_ne!(class.phone("stays")["question"], "double-spend/#fix");
+    class.act(0, ON);
+    assert_eq!(class.phone("stays")["mine"], 0);
+    class.assert_shows(0, "Votes: 2. Phones: 1.");
+    assert_eq!(class.browsers[0].results(), results);
+}
+
+#[test]
+fn an_answered_question_keeps_its_votes_and_takes_new_ones_only_when_it_is_asked_again() {
+    let mut class = Classroom::presenting();
+    class.press_until(ON, is_open(QUESTION));
+    assert!(class.tap("a", 0) && class.tap("b", 1));
+    class.press_until(ON, |seen| seen["question"] == "double-spend/#fix");
+    let results = class.browsers[0].results();
+
+    class.press_until(BACK, |seen| seen["question"] == QUESTION && seen["phase"] == "counted");
+    class.act(0, BACK);
+    class.assert_shows(0, "Votes: 2. Phones: 3. Voting is closed");
+    assert!(!class.tap("a", 1) && !class.tap("c", 1));
+    assert_eq!(class.phone("a")["counts"], json!([1, 1, 0]));
+
+    class.act(0, Act::AskAgain);
+    class.assert_shows(0, "Votes: 0.");
+    assert_eq!((&class.browsers[0].results(), &class.phone("a")["mine"]), (&results, &Value::Null));
+    assert!(class.tap("a", 1));
+    class.assert_shows(0, "Votes: 1.");
+    let now = class.browsers[0].results();
+    let [new] = Vec::from_iter(now.difference(&results))[..] else { panic!("{now:?}") };
+    assert!(now.is_superset(&results) && new.contains("payment? (vote 2)"), "{now:?}");
+}
+
+#[test]
+fn a_question_that_was_skipped_or_had_another_class_is_open() {
+    let mut class = Classroom::presenting();
+    class.press_until(ON, |seen| seen["phase"] == "answered");
+    class.press_until(BACK, is_open(QUESTION));
+    assert!(class.tap("a", 0));
+    class.press_until(ON, |seen| seen["phase"] == "answered");
+
+    class.present();
+    class.press_until(ON, is_open(QUESTION));
+    assert!(class.tap("b", 1));
+    class.assert_shows(0, "Votes: 1.");
+    assert_eq!(cohorts(&class.browsers[0].page.teach.results).len(), 2);
+}
+
+#[test]
+fn a_second_browser_joins_the_class_at_its_exercise_and_the_first_follows_it() {
+    let mut class = Classroom::presenting();
+    class.press_until(ON, is_open(QUESTION));
+    class.tap("a", 1);
+    class.act(0, Act::Vote { choice: 0, count: 4 });
+    class.send(0, Message::Teach(TeachMessage::Jump((0, SlidePosition::After(0)))));
+    class.exchange_all();
+    assert!(class.begin_exercise("a").is_some() && class.begin_exercise("b").is_some());
+    let on_phone = class.phone("a");
+
+    class.open_browser(None);
+    assert_eq!(class.phone("a"), on_phone);
+    for at in [0, 1] {
+        class.assert_shows(at, "2 begun · 0 solved");
+    }
+    assert_eq!(class.browsers[1].results(), class.browsers[0].results());
+    assert_eq!(class.browsers[1].results().len(), 2);
+
+    class.act(1, BACK);
+    assert_eq!(class.phone("a")["drill"]["open"], false);
+    assert_eq!(class.browsers[0].slide(), class.browsers[1].slide());
+    class.act(0, ON);
+    class.assert_shows(1, "2 begun · 0 solved");
+}
+
+#[test]
+#[ignore = "thorough"]
+fn two_browsers_that_take_turns_show_the_slides_of_a_single_one() {
+    let (mut alone, mut class) = (Classroom::presenting(), Classroom::presenting());
+    class.open_browser(None);
+    for (nth, press) in [ON, BACK].into_iter().flat_map(|press| vec![press; 130]).enumerate() {
+        for class in [&mut alone, &mut class] {
+            class.tap("a", 0);
+            class.exchange_all();
+        }
+        let is_at_exercise = alone.phone("a")["drill"]["open"] == true
+            && alone.browsers[0].page.slide_position != SlidePosition::Lesson;
+        let at = if is_at_exercise { 0 } else { nth % 2 };
+        alone.act(0, press.clone());
+        class.act(at, press);
+        for browser in &class.browsers {
+            assert_eq!(browser.slide(), alone.browsers[0].slide(), "press {nth}");
+        }
+    }
+    assert_eq!(class.browsers[1].results(), alone.browsers[0].results());
+}
+
+#[test]
+fn a_browser_that_has_slept_through_the_start_of_a_class_joins_it() {
+    let mut class = Classroom::presenting();
+    class.open_browser(None);
+    let asleep = class.browsers.remove(1);
+    class.present();
+    class.press_until(ON, is_open(QUESTION));
+    class.tap("a", 1);
+
+    class.browsers.push(asleep);
+    class.act(1, ON);
+    class.assert_shows(1, "Votes: 1.");
+}
+
+#[test]
+fn a_released_class_goes_on_with_its_results_and_its_answered_questions_stay_closed() {
+    let released = |file| std::fs::read_to_string(format!("tests/data/released/ef356f5/{file}"));
+    let Saved { id, mut room, .. }: Saved = json::read(&released("class.json").unwrap()).unwrap();
+    room.migrate();
+    let mut class = Classroom { server: id, room, browsers: Vec::new(), now: Duration::ZERO };
+    class.open_browser(Some(&released("class-trainer.session").unwrap()));
+    class.act(0, Act::Follow("teach/double-spend/fix".into()));
+    class.act(0, BACK);
+    class.act(0, ON);
+    class.assert_shows(0, "Votes: 2.");
+    assert!(!class.tap("latecomer", 2));
+
+    let results = &class.browsers[0].page.teach.results;
+    let file = released("faultline-results.csv").unwrap();
+    assert_eq!(csv(results, &cohorts(results), Lang::En), file);
+}
+
+/// What the class has done, by the id that its phones saw.
+#[derive(Default)]
+struct Expected {
+    votes: BTreeMap<String, BTreeMap<String, usize>>,
+    hands: BTreeMap<String, BTreeMap<usize, u32>>,
+    begun: BTreeMap<String, BTreeSet<String>>,
+}
+
+impl Expected {
+    fn counts(&self) -> BTreeMap<(String, usize), u32> {
+        let mut counts = BTreeMap::new();
+        let mut add = |id: &String, choice: usize, count: u32| {
+            *counts.entry((id.clone(), choice)).or_default() += count;
+        };
+        for (id, votes) in &self.votes {
+            votes.values().for_each(|choice| add(id, *choice, 1));
+        }
+        for (id, hands) in &self.hands {
+            hands.iter().for_each(|(choice, count)| add(id, *choice, *count));
+        }
+        for (id, devices) in &self.begun {
+            add(id, 0, devices.len() as u32);
+        }
+        counts
+    }
+
+    /// Checks that all browsers show the same slide, and have each count in their results.
+    fn check(&self, class: &mut Classroom, seed: u64) {
+        class.exchange_all();
+        for browser in &class.browsers {
+            let rows = browser.page.teach.results.iter();
+            let counts = rows.filter(|row| !row.question.ends_with("#effort")).flat_map(|row| {
+                let votes = row.votes.iter().enumerate().filter(|(_, count)| **count > 0);
+                votes.map(|(choice, count)| ((row.ballot_id(), choice), *count))
+            });
+            assert_eq!(BTreeMap::from_iter(counts), self.counts(), "seed {seed}");
+            assert_eq!(browser.results(), class.browsers[0].results(), "seed {seed}");
+            assert_eq!(browser.slide(), class.browsers[0].slide(), "seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn no_count_is_lost_to_slides_sleeping_phones_restarts_or_a_second_trainer() {
+    for seed in 0..by_tier(2, 12) {
+        let mut rng = Pcg32::seed_from_u64(seed);
+        let mut class = Classroom::presenting();
+        let mut expected = Expected::default();
+        class.press_until(ON, is_open(QUESTION));
+        for _ in 0..by_tier(150, 400) {
+            let at = rng.random_range(0..class.browsers.len());
+            let device = format!("phone {}", rng.random_range(0..4));
+            let (choice, seen) = (rng.random_range(0..2), class.phone(&device));
+            let question = seen["question"].as_str().unwrap().to_owned();
+            match rng.random_range(0..42) {
+                0..=10 => class.send(at, Message::Act(ON)),
+                11..=15 => class.send(at, Message::Act(BACK)),
+                16..=21 => class.exchange(at),
+                22..=29 => {
+                    if class.tap(&device, choice) {
+                        expected.votes.entry(question).or_default().insert(device, choice);
+                    } else if let Some(id) = class.begin_exercise(&device)
+                        && !id.ends_with("/goal")
+                    {
+                        expected.begun.entry(id).or_default().insert(device);
+                    }
+                }
+                30 => class.let_phones_sleep(),
+                31 => class.restart(),
+                32 => class.reload(at),
+                33 if class.browsers.len() < 3 => class.open_browser(None),
+                33 => drop(class.browsers.remove(at)),
+                34 if class.browsers[at].page.phase() == Some(Phase::Open) => {
+                    class.send(at, Message::Act(Act::AskAgain));
+                }
+                35 | 36 => {
+                    class.exchange_all();
+                    if class.browsers[at].page.phase() == Some(Phase::Open) {
+                        let count = rng.random_range(1..9);
+                        class.act(at, Act::Vote { choice, count });
+                        let question = class.phone(&device)["question"].as_str().unwrap().into();
+                        expected.hands.entry(question).or_default().insert(choice, count);
+                    }
+                }
+                37 | 38 => {
+                    let slide = SlidePosition::past(choice);
+                    let item = (rng.random_range(0..2), slide);
+                    class.send(at, Message::Teach(TeachMessage::Jump(item)));
+                }
+                _ => expected.check(&mut class, seed),
+            }
+        }
+        expected.check(&mut class, seed);
+        assert!(!expected.counts().is_empty(), "seed {seed} tests nothing");
+    }
+}
