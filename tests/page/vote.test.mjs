@@ -2,7 +2,7 @@
 // started anew in the middle.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { begin, catchUp } from "./classroom.mjs";
+import { begin, catchUp, setLockExercise } from "./classroom.mjs";
 import { assertAccessible, expect, launch } from "./harness.mjs";
 
 let browser;
@@ -225,4 +225,47 @@ test("hands and phones vote on the fixes, the search attacks the winner, and the
   } finally {
     await served.stop();
   }
+});
+
+test("going back keeps the vote of a phone that has left, and asking again keeps the earlier row", async (t) => {
+  const served = await begin();
+  t.after(() => served.stop());
+  const trainer = await open(served.trainer, { viewport: { width: 1280, height: 720 } });
+  await trainer.getByRole("button", { name: "Begin" }).click();
+  await trainer.evaluate(() => (location.hash = "teach/double-spend/fix"));
+  const [stays, leaves] = [await open(served.students, phone), await open(served.students, phone)];
+  for (const page of [stays, leaves]) await page.getByRole("button", { name: /version column/ }).click();
+  await trainer.getByText("Votes: 2.").waitFor();
+  await leaves.close();
+  await trainer.keyboard.press("PageUp");
+  await stays.getByRole("button", { name: /version column/ }).waitFor({ state: "detached" });
+  await trainer.keyboard.press("PageDown");
+  await stays.locator("[aria-pressed=true]", { hasText: "version column" }).waitFor();
+  await trainer.getByText("Votes: 2.").waitFor();
+
+  await trainer.getByRole("button", { name: "Ask again" }).click();
+  await stays.locator("[aria-pressed=true]").waitFor({ state: "detached" });
+  await stays.getByRole("button", { name: /mutex/ }).click();
+  await trainer.getByText("Votes: 1.").waitFor();
+  await trainer.getByRole("button", { name: "Exit" }).click();
+  await trainer.getByRole("row", { name: /Which fix do you trust\?.* 2 100/ }).waitFor();
+  await trainer.getByRole("row", { name: /Which fix do you trust\? \(vote 2\).* 1 0/ }).waitFor();
+});
+
+test("a trainer's second browser joins the class at its exercise, and the first follows it", async (t) => {
+  const served = await begin();
+  t.after(() => served.stop());
+  const projector = { viewport: { width: 1280, height: 720 } };
+  const first = await open(served.trainer, projector);
+  await setLockExercise(first);
+  const student = await open(served.students, phone);
+  await student.getByRole("link", { name: "Do it in the simulator" }).click();
+  await first.getByText("1 begun · 0 solved").waitFor();
+
+  const second = await open(served.trainer, projector);
+  for (const trainer of [second, first]) await trainer.getByText("1 begun · 0 solved").waitFor();
+  await second.keyboard.press("PageUp");
+  await first.getByText("1 begun · 0 solved").waitFor({ state: "detached" });
+  await first.keyboard.press("PageDown");
+  await second.getByText("1 begun · 0 solved").waitFor();
 });
