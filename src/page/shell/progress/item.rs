@@ -119,7 +119,11 @@ impl Item {
                 return !is_concurrent || own.covers(earlier);
             }
             (Item::Tally(own), Item::Tally(earlier)) if is_concurrent => {
-                return own.votes.iter().zip(&earlier.votes).all(|(own, earlier)| own >= earlier);
+                let later = std::mem::replace(own, earlier.clone());
+                own.update(*later);
+                // Without a server, two browsers may have counted different rooms as one class.
+                let mut votes = own.votes.iter().zip(&earlier.votes);
+                return !own.cohort.server.is_empty() || votes.all(|(own, earlier)| own >= earlier);
             }
             _ => {}
         }

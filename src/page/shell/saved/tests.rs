@@ -323,7 +323,7 @@ fn answers_scores_and_fixes_outlive_a_tab_that_never_had_their_lesson() {
     let browser = Browser::default();
     browser.open().save();
     let (mut first, mut second) = (browser.open(), browser.open());
-    first.go("learn/the-lock-that-expired/lease-check");
+    first.go("learn/the-lock-that-expired/wakes");
     first.does(Act::Predict(0));
     first.learn.scores.push(("the-herd".into(), 1, 2));
     first.does(Act::Follow("learn/double-spend/fix".into()));

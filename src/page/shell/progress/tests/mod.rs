@@ -19,7 +19,7 @@ use crate::page::state::notice::Notice;
 use crate::page::state::{Act, CourseAct, PlayAct, State};
 
 const DRAFT: &str = "playground/lock/redis/draft";
-const QUESTION: &str = "learn/the-lock-that-expired/lease-check";
+const QUESTION: &str = "learn/the-lock-that-expired/wakes";
 /// The settings that fix the two mistakes of the Redis lock's draft.
 const FIXES: [(&str, &str); 2] = [("fencing", "on"), ("acquire", "set-nx-px")];
 
