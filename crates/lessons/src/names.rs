@@ -59,10 +59,10 @@ impl LessonState {
         Some(self.vote_id(&self.names.get(page.checked_sub(1)?)?.question))
     }
 
-    /// Returns the id of a class's vote: `name`, prefixed with the lesson's name.
+    /// Returns the id of a class's vote: `name`, prefixed with the lesson's id. A script that is not kept has only its title.
     pub fn vote_id(&self, name: &str) -> String {
         let lesson = self.lesson();
-        format!("{}/{name}", if lesson.is_own() { lesson.title(Lang::En) } else { lesson.id })
+        format!("{}/{name}", if lesson.id.is_empty() { lesson.title(Lang::En) } else { lesson.id })
     }
 
     /// Names the choices of a page's question, in the order in which they are offered.
@@ -105,20 +105,25 @@ impl LessonState {
     pub fn open_at(&mut self, bookmark: &Bookmark) {
         self.changes = Changes::default();
         self.mark_new_questions(bookmark);
-        for (question, choice) in &bookmark.answers {
-            if let Some(review) = &mut self.review {
-                if review.restore(question, choice).is_none() && review.was_replaced() {
-                    self.changes.retired.push((question.clone(), choice.clone()));
-                }
-            } else if self.restore_answer(question, choice).is_none() {
-                self.changes.retired.push((question.clone(), choice.clone()));
-            }
-        }
+        self.restore_answers(bookmark);
         self.turn_to(self.lesson().part_named(&bookmark.part).unwrap_or(1));
         self.changes.opened_at = self.number();
         self.open_named_screen(&bookmark.part);
         if bookmark.part == FIX_IT {
             self.turn_to_fix();
+        }
+    }
+
+    /// Restores the bookmark's answers, and stays at the open part.
+    pub fn restore_answers(&mut self, bookmark: &Bookmark) {
+        for answer @ (question, choice) in &bookmark.answers {
+            let is_gone = match &mut self.review {
+                Some(review) => review.restore(question, choice).is_none() && review.was_replaced(),
+                None => self.restore_answer(question, choice).is_none(),
+            };
+            if is_gone && !self.changes.retired.contains(answer) {
+                self.changes.retired.push(answer.clone());
+            }
         }
     }
 

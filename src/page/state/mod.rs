@@ -37,6 +37,7 @@ use crate::page::questions::weak_spots::WeakSpots;
 use crate::page::questions::why::OpenWhy;
 use crate::page::shell::opening;
 use crate::page::shell::place::{Place, PlaceState, Screen};
+use crate::page::shell::progress::Progress;
 use crate::page::shell::saved::Preferences;
 use message::Message;
 use next::PressedBy;
@@ -129,6 +130,7 @@ pub struct State {
     pub plan: Plan,
     pub(crate) slide_position: SlidePosition,
     pub(crate) teach: Teach,
+    pub(crate) progress: Progress,
 }
 
 impl State {
@@ -191,6 +193,7 @@ impl State {
             plan: Plan::default(),
             slide_position: SlidePosition::Lesson,
             teach: Teach::default(),
+            progress: Progress::default(),
         }
     }
 
@@ -201,7 +204,7 @@ impl State {
     /// Returns a snapshot that compares equal as long as there is nothing new to save.
     pub fn kept_parts(&self) -> impl PartialEq + 'static {
         let course = (self.plan.clone(), self.teach.kept());
-        let learnt = (self.learn.clone(), self.drafts.progress.clone());
+        let learnt = (self.learn.clone(), self.drafts.progress.clone(), self.progress.bin.clone());
         let progress = (self.done.clone(), learnt, course, Preferences::of(self));
         let workspace = (
             self.screen,
@@ -241,6 +244,9 @@ impl State {
         if let Act::Lab(report @ LabAct::Answered(_)) = act {
             return self.in_the_lab(report);
         }
+        if let Act::Class(report) = act {
+            return self.receive_class_report(&report);
+        }
         // Asking why leaves the notice and the stepping as they are.
         if let Act::Why { law, found } = act {
             return self.toggle_why(&law, found);
@@ -265,7 +271,7 @@ impl State {
             Act::Clicker { onward } => self.go_next(onward, PressedBy::Clicker, was_warned),
             Act::Course(act) => self.in_course(act),
             Act::Seek(step) | Act::Drag(step) => self.travel(|run| run.seek(step)),
-            Act::Rest | Act::Why { .. } => {}
+            Act::Rest | Act::Why { .. } | Act::Class(_) => {}
             Act::Step => self.step(),
             Act::Back => self.step_back(),
             Act::ToStart => self.travel(|run| run.seek(0)),
@@ -299,10 +305,9 @@ impl State {
             Act::Predict(nth) if self.is_at_fix() => self.update_fix(FixMessage::Choose(nth)),
             Act::Predict(choice) => self.predict(choice),
             Act::CountHands => self.counts = !self.counts,
-            Act::Vote { choice, count } if self.is_at_fix() => self.count_fix_hands(choice, count),
-            Act::Vote { choice, count } => self.vote(choice, count),
-            Act::Class(report) => self.receive_class_report(&report),
-            Act::CloseClass(closed) => self.class.iter_mut().for_each(|it| it.closed = closed),
+            Act::Vote { choice, count } => self.count_hands(choice, count),
+            Act::AskAgain => self.ask_again(),
+            Act::CloseClass(closed) => self.close_class(closed),
             Act::OpenLesson(id) => self.open_lesson(id),
             Act::Follow(fragment) => self.follow(&fragment),
             Act::Lang(lang) => self.speak(lang),
@@ -340,6 +345,7 @@ impl State {
             Act::PlayAgain => self.play_again(),
             Act::Lab(act) => self.in_the_lab(act),
             Act::Challenge(lesson) => self.set_challenge(lesson),
+            Act::Undelete(at) => self.undelete(at),
             Act::Notice(notice) => self.notice = notice,
         }
     }
@@ -357,8 +363,7 @@ impl State {
     }
 
     pub(crate) fn has_run_to_share(&self) -> bool {
-        let is_in_editor = matches!(self.screen.place, Place::Code(_)) && self.shows_own_run();
-        !self.screen.is_home || is_in_editor || self.rush_shown().is_some()
+        !self.screen.is_home || self.shared_answer().is_some() || self.rush_shown().is_some()
     }
 
     fn speak(&mut self, lang: Lang) {

@@ -64,6 +64,25 @@ impl State {
             .collect()
     }
 
+    /// Lists the typed and the spare texts.
+    pub(crate) fn texts(&self) -> Vec<(Editor, String)> {
+        let typed = [Editor::Script, Editor::Python, Editor::Sql].into_iter();
+        let typed = typed.filter_map(|editor| Some((editor, self.typed_in(editor)?.to_owned())));
+        let spare = self.spare.iter().filter_map(|(dialog, text)| {
+            Some((Editor::ALL.into_iter().find(|editor| editor.dialog() == *dialog)?, text.clone()))
+        });
+        typed.chain(spare).collect()
+    }
+
+    /// Adds a text from a file: to its editor if that is untouched, or else to the spare texts.
+    pub(crate) fn add_text(&mut self, editor: Editor, text: String) {
+        if self.typed_in(editor).is_none() && self.editors.copies[editor as usize].is_none() {
+            self.swap_text(editor.dialog(), text);
+        } else if !self.texts().iter().any(|known| (known.0, &known.1) == (editor, &text)) {
+            self.spare.push((editor.dialog(), text));
+        }
+    }
+
     /// Swaps a spare text with the one in its editor.
     pub(crate) fn take_spare(&mut self, nth: usize) {
         if let Some((editor, text)) = self.spare.get(nth).cloned() {
@@ -81,7 +100,10 @@ impl State {
         let typed = match editor {
             Dialog::Sql => &mut self.editors.sql,
             Dialog::Program => &mut self.code,
-            _ => &mut self.draft,
+            _ => {
+                self.editors.edited_lesson = None;
+                &mut self.draft
+            }
         };
         let Some(old) = std::mem::replace(typed, text) else { return };
         let mut kept = self.teach.own.iter().filter_map(|id| faultline_lessons::find(id));
@@ -105,9 +127,15 @@ impl State {
         // Keep the exercise when editing a run that a search has found for the user's cure.
         let is_to_cure = run.script_to_cure().is_some();
         if editor == Editor::Python && (is_to_cure || run.place != self.screen.place) {
-            self.editors.exercise = is_to_cure.then_some(run);
+            self.editors.exercise = is_to_cure.then(|| run.clone());
         }
         self.copy_into(editor, text);
+        if editor == Editor::Script
+            && let Some(lesson) = run.script().filter(|lesson| !lesson.id.is_empty())
+            && lesson.source.trim() == self.text_in(editor).trim()
+        {
+            self.editors.edited_lesson = Some(lesson.id);
+        }
         if editor == Editor::Script
             && !is_answered
             && let Ok(opened) = Opened::new(editor, self.lang, self.text_in(editor), &[])

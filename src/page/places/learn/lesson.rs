@@ -188,13 +188,6 @@ impl State {
         }
     }
 
-    pub(crate) fn vote(&mut self, choice: usize, count: u32) {
-        if let Some(at) = self.lesson_at() {
-            self.runs[at].teach(|lesson_state| lesson_state.count_hands(choice, count));
-            self.note_votes(at, None);
-        }
-    }
-
     /// Takes one step towards the end of the beat.
     pub(crate) fn approach(&mut self) {
         let at = self.at;
@@ -239,24 +232,10 @@ impl State {
         self.fit = !self.needs_messages_drawn();
     }
 
-    /// Stores the answers of a lesson in Learn before it closes, for Back and Continue.
-    fn keep_answers(&mut self, at: usize) {
-        if self.screen.place != Place::Learn {
-            return;
-        }
-        let Some(lesson_state) = self.runs[at].lesson_state() else { return };
-        let (id, bookmark) = (lesson_state.lesson().id, lesson_state.bookmark());
-        if !bookmark.answers.is_empty() {
-            self.learn.answers.retain(|(older, _)| older != id);
-            self.learn.answers.push((id.into(), bookmark));
-        }
-    }
-
     /// Calls `take` with the shown lesson and the bookmark that Learn has stored for it, if any.
     fn recall_answers(&mut self, id: &str, take: fn(&mut LessonState, &Bookmark)) {
-        let kept = self.learn.answers.iter().find(|(lesson, _)| lesson == id);
         if self.screen.place == Place::Learn
-            && let Some((_, bookmark)) = kept
+            && let Some(bookmark) = self.learn.answers_in(id)
         {
             self.runs[self.at].teach(|lesson_state| take(lesson_state, bookmark));
         }
@@ -290,14 +269,14 @@ impl State {
             (!is_film && lesson_state.tells_solution()).then(|| lesson_state.arrive())
         });
         self.enter_lessons();
-        self.learn.fixes.forget_votes(self.screen.place);
+        self.learn.fixes.reopen_voting(self.screen.place);
         if self.screen.place == Place::Teach {
             // The next class has tried nothing yet.
             self.learn.fixes.clear(Place::Teach);
         }
         match self.listed_lesson(id) {
             Some((at, _)) => {
-                self.keep_answers(at);
+                self.keep_open_answers();
                 // Keep the runs that the learner made in the replaced lesson, as runs of the Playground.
                 let own = self.runs[at].teach_aside(LessonState::take_own_runs).unwrap_or_default();
                 self.replace_run(at, run);

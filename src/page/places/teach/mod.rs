@@ -2,11 +2,14 @@
 
 pub mod class;
 pub(crate) mod countdown;
+mod counting;
 pub(crate) mod course;
+mod editing;
 pub(crate) mod exercise;
 pub(crate) mod goal;
 pub(crate) mod homework;
 pub(crate) mod judge;
+pub(crate) mod leading;
 pub(crate) mod results;
 pub(crate) mod speaker;
 #[cfg(test)]
@@ -20,6 +23,7 @@ use faultline_lessons::Responses;
 use faultline_lessons::exercise::ExerciseKind;
 use faultline_lessons::plan::Plan;
 
+use crate::page::shell::progress::bin::Deleted;
 use crate::page::shell::route::Route;
 use crate::page::state::{Dialog, State};
 use results::{Cohort, Tally};
@@ -49,7 +53,7 @@ pub(crate) struct Teach {
     pub(crate) results: Vec<Tally>,
     /// The class whose votes are counted now.
     pub(crate) cohort: Cohort,
-    /// The current class's responses in the lessons that it has left, for going back. They are not
+    /// The current class's predictions in the lessons that it has left, for going back. They are not
     /// saved in the session.
     responses: Vec<(&'static str, Responses)>,
     pub(crate) exercises: exercise::Exercises,
@@ -63,7 +67,7 @@ pub(crate) struct Teach {
 }
 
 impl Teach {
-    /// Gives `linked` the timing of the trainer's own or a built-in course with the same lessons.
+    /// Gives `linked`, whose link has no minutes, the timing of the trainer's own or a built-in course with the same lessons.
     pub(crate) fn timed(&self, linked: Plan) -> Plan {
         let mut known =
             [self.planned.clone()].into_iter().chain(course::built_in().map(|(_, ready)| ready));
@@ -113,6 +117,10 @@ impl State {
     #[inline(never)]
     pub(crate) fn in_teach(&mut self, message: TeachMessage) {
         match message {
+            TeachMessage::Plan(plan) if plan.lessons.is_empty() => {
+                let what = Deleted::PlannedCourse(self.teach.planned.title.clone());
+                self.delete(what, &|state| state.teach.planned = Plan::default());
+            }
             TeachMessage::Plan(plan) => {
                 self.teach.planned =
                     Plan { title: std::mem::take(&mut self.teach.planned.title), ..plan };
@@ -128,7 +136,7 @@ impl State {
             TeachMessage::ShiftCountdown(is_longer) => self.shift_countdown(is_longer),
             TeachMessage::Title(title) => self.teach.planned.title = title,
             TeachMessage::AddSlide(title, text) => self.add_slide(&title, &text),
-            TeachMessage::Copy(id) => self.copy_lesson(id),
+            TeachMessage::Copy(id) => self.edit_lesson(id),
             TeachMessage::Write => {
                 self.swap_text(Dialog::Script, FIRST_DRAFT.say(self.lang).into());
                 self.open_dialog(Dialog::Script);

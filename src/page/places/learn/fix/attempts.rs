@@ -49,7 +49,7 @@ pub(crate) struct Attempts {
     pub(super) draft_in: Option<Editor>,
     #[serde(default)]
     pub(super) ballot: Ballot,
-    /// The names of the lesson's fixes, in ballot order. If empty, the names from [`released`] apply.
+    /// The names of the lesson's fixes. If empty, the names from [`released`] apply.
     #[serde(default)]
     offered: Vec<String>,
     /// The fixes that the lesson has gained since the first pick.
@@ -93,12 +93,28 @@ impl AttemptsByLesson {
         self.0.is_empty()
     }
 
-    /// Adds another tab's attempts in the lessons that this tab has none in, and had none in at `base`.
-    pub(crate) fn merge(&mut self, base: &AttemptsByLesson, theirs: &AttemptsByLesson) {
-        for new in theirs.0.iter().rev() {
-            if !self.0.iter().chain(&base.0).any(|own| own.subject.is_edition_of(&new.subject)) {
-                self.0.insert(0, new.clone());
+    /// Lists the learner's picks in each lesson, without the verdicts and the stage.
+    pub(crate) fn picks(&self) -> impl Iterator<Item = Attempts> {
+        let of_learn = self.0.iter().filter(|attempts| attempts.subject.place == Place::Learn);
+        of_learn.filter(|attempts| !attempts.tried.is_empty()).map(|attempts| {
+            let mut picks = attempts.clone();
+            picks.forget_answers();
+            Attempts { draft_in: None, own_attack: None, ballot: Ballot::default(), ..picks }
+        })
+    }
+
+    /// Adds a lesson's [picks](Self::picks), or removes them.
+    pub(crate) fn set_picks(&mut self, picks: Attempts, is_kept: bool) {
+        match self.0.iter_mut().find(|own| own.subject.is_edition_of(&picks.subject)) {
+            _ if !is_kept => self.0.retain(|own| !own.subject.is_edition_of(&picks.subject)),
+            Some(own) => {
+                picks.tried.into_iter().for_each(|pick| own.add(&pick.name, pick.program));
+                if own.subject != picks.subject {
+                    // No lesson has this edition, so the picks are checked against the lesson's fixes again.
+                    own.subject.edition = 0;
+                }
             }
+            None => self.0.insert(0, picks),
         }
     }
 
@@ -159,7 +175,7 @@ impl AttemptsByLesson {
         }
     }
 
-    pub(crate) fn forget_votes(&mut self, place: Place) {
+    pub(crate) fn reopen_voting(&mut self, place: Place) {
         for attempts in self.0.iter_mut().filter(|attempts| attempts.subject.place == place) {
             attempts.ballot = Ballot::default();
         }
@@ -171,6 +187,19 @@ impl AttemptsByLesson {
 }
 
 impl Attempts {
+    pub(crate) fn lesson(&self) -> &str {
+        &self.subject.lesson
+    }
+
+    /// Adds the picks that only `other` has.
+    pub(crate) fn absorb(&mut self, other: &Attempts) {
+        for pick in &other.tried {
+            if self.named(&pick.name).is_none() {
+                self.tried.push(pick.clone());
+            }
+        }
+    }
+
     pub(crate) fn named(&self, name: &str) -> Option<&Attempt> {
         self.tried.iter().find(|attempt| attempt.name == name)
     }
@@ -217,7 +246,7 @@ impl Attempts {
         picks.for_each(|attempt| attempt.rounds = vec![None]);
     }
 
-    /// Reorders the votes to match the current fixes, `today`, and records which fixes are new.
+    /// Records which of the current fixes, `today`, are new.
     fn follow_fixes(&mut self, today: &[String]) {
         if self.offered.is_empty() {
             self.offered = released::fixes(&self.subject.lesson);
@@ -226,7 +255,6 @@ impl Attempts {
         if self.offered.is_empty() {
             return;
         }
-        self.ballot.reorder(&self.offered, today);
         if !self.tried.is_empty() {
             self.new.extend(today.iter().filter(|name| !self.offered.contains(name)).cloned());
         }
