@@ -122,12 +122,10 @@ for (const [what, deny] of [
     },
   ],
 ]) {
-  test(`storage is ${what}: the page says so once, and works`, async () => {
+  test(`storage is ${what}: the page says so, offers the file, and works`, async () => {
     const prepare = (context) => context.addInitScript(deny);
     const { page, close } = await site.open({ ...still, prepare });
-    await page.locator(".toast").waitFor();
-    await expect.poll(() => told(page)).toMatch(/a reload .* Copy the script to keep a run/);
-    await page.getByRole("button", { name: "Dismiss" }).click();
+    await page.locator(".toast", { hasText: "Not saved" }).getByText("Save progress").waitFor();
     await assertNothingIsLost(page, 0);
     const home = await sheet(page, "Script");
     await expect.poll(() => editorIn(home).text()).toMatch(/play 1 step/);

@@ -95,7 +95,7 @@ async function tryEverything() {
   await handle(document.querySelector(".lang"));
   for (const key of ["End", "ArrowRight", ..."  .,lttt?1", "ArrowLeft", "PageDown", "Tab"]) await press(document.body, key);
   for (const link of ["#run-none", "#playground/lock/redis", "#learn/the-lock-that-expired/2", ""]) location.hash = link;
-  for (const type of ["pagehide", "dragover", "drop"]) await send(document.body, DragEvent, type, { dataTransfer: new DataTransfer() });
+  for (const type of ["storage", "pagehide", "dragover", "drop"]) await send(document.body, DragEvent, type, { dataTransfer: new DataTransfer() });
   Object.defineProperty(document, "hidden", { value: true, configurable: true });
   await send(document, Event, "visibilitychange");
   await press(document.body, "Home");
