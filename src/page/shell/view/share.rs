@@ -33,7 +33,7 @@ const WHOLE: Text = Text::new("Link to this lesson", "这节课程的链接");
 pub(crate) const COPY_OF: Text = Text::new("Copy: {}", "复制{}");
 const QR: Text = Text::new("The link as a QR code", "链接的二维码");
 pub(crate) const LOCAL: Text = Text::new(
-    "Only this computer can open these links: its address is that of the computer itself. For phones, start Faultline \
+    "Only this computer can open these links, as they point to the computer itself. For phones, start Faultline \
      with “faultline serve page --class”, or put the page on a web server that they can reach.",
     "这些链接只有本机能打开，因为地址指向电脑自己。要用手机打开，请用“faultline serve page --class”启动 \
      Faultline，或者把页面放到手机能访问的网站上。",

@@ -1,6 +1,6 @@
 //! Decides which values a recording may show, and numbers the others.
 //!
-//! A value is *foreign* unless it is a number, stands in the source, came from the simulation, or is a word of Redis or
+//! A value is *foreign* unless it is a short number, stands in the source, came from the simulation, or is a word of Redis or
 //! the bank. Any foreign value may be a secret.
 
 use std::collections::BTreeSet;
@@ -33,7 +33,7 @@ impl Placeholders {
     /// Hides what is foreign in a value. The parts of a name such as `lock:42` count one by one, so that Lua can join
     /// them.
     pub(super) fn hide(&mut self, value: &[u8]) -> Vec<u8> {
-        if is_number(value) {
+        if is_short_number(value) {
             value.into()
         } else if value.iter().all(|byte| byte.is_ascii_graphic() && !b"\"'\\".contains(byte)) {
             map_pieces(value, b":", |part| self.hide_whole(part))
@@ -111,9 +111,13 @@ impl Placeholders {
     }
 }
 
-fn is_number(value: &[u8]) -> bool {
-    str::from_utf8(value)
-        .is_ok_and(|text| text.trim().parse::<f64>().is_ok() && !text.contains(char::is_alphabetic))
+/// Text with more digits may be a PIN or the number of a card.
+fn is_short_number(value: &[u8]) -> bool {
+    const MOST_DIGITS: usize = 5;
+    value.iter().filter(|byte| byte.is_ascii_digit()).count() <= MOST_DIGITS
+        && str::from_utf8(value).is_ok_and(|text| {
+            text.trim().parse::<f64>().is_ok() && !text.contains(char::is_alphabetic)
+        })
 }
 
 /// Lists a text and, for a random token, the UUIDs that programs make of it.

@@ -104,6 +104,17 @@ fn a_request_keeps_only_what_the_bank_reads() {
 }
 
 #[test]
+fn text_of_six_digits_or_more_is_no_number() {
+    let post = |url, body| ["http", "0", "POST", url, body];
+    let real =
+        post("https://localhost/charges?amount=007123", r#"{"order": 42, "amount": "99999"}"#);
+    let hidden = format!("{:?}", seen(&real));
+    assert!(hidden.contains("99999") && !hidden.contains("007123"), "{hidden}");
+    let card = post("https://localhost/charges", r#"{"order": 42, "card": "4242424242424242"}"#);
+    assert!(!format!("{:?}", seen(&card)).contains("4242"));
+}
+
+#[test]
 fn the_bank_reads_a_request_with_placeholders_as_it_reads_the_real_one() {
     let meaning = |item: &[Data]| match call::start("http", &item[2..]) {
         Ok(Start::Bank(request)) => {
