@@ -84,11 +84,11 @@ async fn an_address_that_is_no_link_loses_nothing() {
 }
 
 #[wasm_bindgen_test]
-async fn a_link_of_another_version_plays_with_a_warning_beside_what_was_there() {
+async fn a_link_of_another_version_plays_beside_what_was_there() {
     let page = Page::at_the_start().await;
     page.keys(&["ArrowRight"; 5]).await;
     page.paste(OF_VERSION_0_0_1).await;
-    page.says("made by version 0.0.1, * may run differently");
+    page.says("Opened the run from the link.");
     assert_eq!(page.step(), 6);
     page.press(link("Learn")).await;
     assert_eq!(page.step(), 5);
