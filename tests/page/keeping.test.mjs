@@ -56,8 +56,11 @@ test("while the storage is full the page says so and offers the file, and it sav
     }
   });
   await fixOne(page);
-  await page.reload();
   const warning = page.locator(".toast", { hasText: "Not saved" });
+  await warning.waitFor();
+  const asked = page.waitForEvent("dialog").then((dialog) => dialog.accept().then(() => dialog.type()));
+  await page.reload();
+  assert.equal(await asked, "beforeunload");
   const file = await savedFile(page, warning.getByText("Save progress"));
   assert.match(file.buffer.toString(), /"fixed":1/);
   await assertAccessible(page, "a page that cannot save");

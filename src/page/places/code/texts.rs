@@ -74,13 +74,17 @@ impl State {
         typed.chain(spare).collect()
     }
 
-    /// Adds a text from a file: to its editor if that is untouched, or else to the spare texts.
-    pub(crate) fn add_text(&mut self, editor: Editor, text: String) {
+    /// Adds a text from a file: to its editor if that is untouched, or else to the spare texts. Returns whether it is new.
+    pub(crate) fn add_text(&mut self, editor: Editor, text: String) -> bool {
+        if self.texts().iter().any(|known| (known.0, &known.1) == (editor, &text)) {
+            return false;
+        }
         if self.typed_in(editor).is_none() && self.editors.copies[editor as usize].is_none() {
             self.swap_text(editor.dialog(), text);
-        } else if !self.texts().iter().any(|known| (known.0, &known.1) == (editor, &text)) {
+        } else {
             self.spare.push((editor.dialog(), text));
         }
+        true
     }
 
     /// Swaps a spare text with the one in its editor.

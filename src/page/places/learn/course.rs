@@ -84,7 +84,7 @@ impl State {
         });
     }
 
-    pub(super) fn leave_course(&mut self) {
+    pub(crate) fn leave_course(&mut self) {
         let what = Deleted::FollowedCourse(self.course_title());
         self.delete(what, &|state| state.plan = Plan::default());
     }

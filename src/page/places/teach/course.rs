@@ -8,6 +8,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use faultline_engine::link::{self, End};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
+use faultline_lessons::reading_paths::ReadingPath;
 use faultline_lessons::{Lesson, own, text};
 
 use super::Teach;
@@ -155,8 +156,16 @@ impl State {
         } else {
             self.enter_place(Place::Learn);
             let was_followed = self.plan.lessons == plan.lessons;
+            // The map offers a reading path again, but a trainer's course may have no other way back.
+            let is_replaced = ReadingPath::of(&self.plan).is_none()
+                && self.plan.lessons.iter().any(|id| !plan.lessons.contains(id));
+            if is_replaced {
+                self.leave_course();
+            }
+            let undo = self.notice.take_if(|_| is_replaced);
             self.plan = plan;
             self.continue_course(was_followed);
+            self.notice = undo.or(self.notice.take());
         }
     }
 
@@ -222,6 +231,7 @@ impl State {
         match check(self.lang, &text::script(title, body)) {
             Ok(slide) => {
                 self.keep_own_lesson(slide);
+                self.teach.new_slide = Default::default();
                 if !self.teach.planned.lessons.contains(&slide.id) {
                     self.teach.planned.lessons.push(slide.id);
                 }

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use faultline_lessons::{Lesson, LessonState};
 
 use crate::page::player::run::Run;
+use crate::page::shell::progress::Item;
 use crate::page::shell::route::Route;
 use crate::page::state::{Dialog, State};
 
@@ -28,6 +29,10 @@ impl State {
     /// Keeps the script editor's text as `lesson`, in place of the lesson that was being edited.
     pub(super) fn keep_edited(&mut self, lesson: &'static Arc<Lesson>) {
         if let Some(old) = self.edited_lesson().filter(|old| old.id != lesson.id) {
+            // Under another title, it may have been meant as another lesson.
+            if old.title(self.lang) != lesson.title(self.lang) {
+                self.displace(vec![Item::Lesson(old.source.to_string())]);
+            }
             self.replace_lesson(old.id, Some(lesson.id));
             self.move_progress(old.id, lesson.id);
             self.reopen_runs(old.id, lesson);

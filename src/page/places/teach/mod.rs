@@ -43,6 +43,8 @@ pub(crate) struct Teach {
     pub(crate) left_at: Option<Route>,
     /// The id of the chapter whose lessons the planner lists.
     pub(crate) chapter: Option<String>,
+    /// The heading and the text of the slide that is being typed.
+    pub(crate) new_slide: [String; 2],
     /// The ids of the lessons that the user keeps.
     pub(crate) own: Vec<&'static str>,
     /// Whether a lesson was kept that the home has not scrolled to yet.
@@ -107,6 +109,8 @@ pub(crate) enum TeachMessage {
     ShiftCountdown(bool),
     /// Name the trainer's own course.
     Title(String),
+    /// Keep what is typed into the form for a new slide.
+    TypeSlide([String; 2]),
     /// Add a slide with this heading and text to the trainer's own course.
     AddSlide(String, String),
     /// Open a built-in lesson in the editor, so that the trainer can keep a copy.
@@ -135,6 +139,7 @@ impl State {
             TeachMessage::Vary(nth) => _ = self.vary(nth),
             TeachMessage::ShiftCountdown(is_longer) => self.shift_countdown(is_longer),
             TeachMessage::Title(title) => self.teach.planned.title = title,
+            TeachMessage::TypeSlide(typed) => self.teach.new_slide = typed,
             TeachMessage::AddSlide(title, text) => self.add_slide(&title, &text),
             TeachMessage::Copy(id) => self.edit_lesson(id),
             TeachMessage::Write => {

@@ -4,9 +4,12 @@ use std::rc::Rc;
 
 use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text};
+use faultline_lessons::own;
+use faultline_lessons::plan::Plan;
 use serde::{Deserialize, Serialize};
 
 use super::Item;
+use super::item::Course;
 use crate::page::state::State;
 use crate::page::state::notice::Notice;
 
@@ -25,7 +28,9 @@ pub enum Deleted {
     CourseAnswers(String),
     Lesson(String),
     Draft(String),
-    /// Work that has lost against a later version from a file, the bin or another tab.
+    /// The tasks of a student's earlier homework.
+    Homework,
+    /// Other work that has lost against a later version from a file, the bin or another tab.
     Replaced,
 }
 
@@ -54,6 +59,7 @@ impl Deleted {
             }
             Deleted::Lesson(title) => (Text::new("Your lesson", "你写的课"), &**title),
             Deleted::Draft(title) => (Text::new("Your work on a draft", "初稿的进度"), &**title),
+            Deleted::Homework => (Text::new("Your earlier homework", "之前的作业"), ""),
             Deleted::Replaced => {
                 (Text::new("Work that a later version has replaced", "被较新版本替换的内容"), "")
             }
@@ -75,12 +81,34 @@ impl State {
         }
     }
 
-    /// Adds a deletion to the bin and returns it, unless it is empty. A replaced version is added only once.
-    pub(super) fn put_in_bin(&mut self, what: Deleted, mut items: Vec<Item>) -> Option<Deletion> {
+    /// Keeps items in the bin that something newer replaces, each only once. Returns the new deletions.
+    #[inline(never)]
+    pub(crate) fn displace(&mut self, items: Vec<Item>) -> Vec<Deletion> {
+        let mut groups: Vec<(Deleted, Vec<Item>)> = Vec::new();
+        for item in items {
+            let what = match &item {
+                _ if self.progress.bin.iter().any(|old| old.items.contains(&item)) => continue,
+                Item::Planned(course) => Deleted::PlannedCourse(course.title.clone()),
+                Item::Followed(course) => Deleted::FollowedCourse(course.title.clone()),
+                Item::Tasks(_) => Deleted::Homework,
+                Item::Lesson(text) if let Ok(lesson) = own::adopt(text) => {
+                    Deleted::Lesson(lesson.title(self.lang).into())
+                }
+                _ => Deleted::Replaced,
+            };
+            match groups.iter_mut().find(|(known, _)| *known == what) {
+                Some((_, group)) => group.push(item),
+                None => groups.push((what, vec![item])),
+            }
+        }
+        groups.into_iter().filter_map(|(what, items)| self.put_in_bin(what, items)).collect()
+    }
+
+    /// Adds a deletion to the bin and returns it, unless it is empty.
+    fn put_in_bin(&mut self, what: Deleted, mut items: Vec<Item>) -> Option<Deletion> {
         let (now, bin) = (self.now(), &mut self.progress.bin);
         items.retain(|item| !matches!(item, Item::Deletion(_)));
-        if items.is_empty() || what == Deleted::Replaced && bin.iter().any(|old| old.items == items)
-        {
+        if items.is_empty() {
             return None;
         }
         let at = bin.iter().map(|old| old.at.saturating_add(1)).fold(now, u64::max);
@@ -98,7 +126,17 @@ impl State {
         let latest =
             self.progress.history.dated().map(|(changed, _)| changed.saturating_add(1)).max();
         let now = latest.unwrap_or(0).max(self.now());
-        self.add_items(deletion.items.into_iter().map(|item| (now, item)).collect());
+        let lessons = Vec::from_iter(deletion.items.iter().filter_map(|item| match item {
+            Item::Lesson(text) => Some(own::adopt(text).ok()?.id),
+            _ => None,
+        }));
+        let restored = |item| match item {
+            Item::Planned(old) => Item::Planned(with_lessons(&self.teach.planned, old, &lessons)),
+            Item::Followed(old) => Item::Followed(with_lessons(&self.plan, old, &lessons)),
+            other => other,
+        };
+        let dated = deletion.items.into_iter().map(|item| (now, restored(item))).collect();
+        self.add_items(dated);
     }
 
     /// Merges items from a file or the bin, also those that were deleted. Returns the new and the changed ones.
@@ -117,4 +155,20 @@ impl State {
         let now = self.now();
         self.progress.bin.retain(|deletion| now.saturating_sub(deletion.at) < KEPT_DAYS * DAY_MS);
     }
+}
+
+/// Returns the course to restore. If `old` has only lost the deleted `lessons`, they return to their places in the
+/// `present` course, which keeps all that was changed since.
+fn with_lessons(present: &Plan, old: Course, lessons: &[&str]) -> Course {
+    if lessons.is_empty() || present.lessons.is_empty() {
+        return old;
+    }
+    let (mut plan, had) = (present.clone(), old.plan().lessons);
+    let is_same_course = had.iter().any(|id| present.lessons.contains(id));
+    for (at, id) in had.into_iter().enumerate() {
+        if is_same_course && lessons.contains(&id) && !plan.lessons.contains(&id) {
+            plan.lessons.insert(at.min(plan.lessons.len()), id);
+        }
+    }
+    Course::of(&plan).unwrap_or(old)
 }

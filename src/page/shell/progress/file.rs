@@ -94,7 +94,10 @@ const KINDS: [Text; Kind::Replaced as usize + 1] = [
     Text::new("own lessons and slides: {}", "自己写的课和幻灯片 {} 份"),
     Text::new("rows of results: {}", "答题结果 {} 行"),
     Text::new("hand-ins: {}", "已交的作业 {} 份"),
-    Text::new("an earlier version, under Recently deleted", "一个较早的版本，见“最近删除”"),
+    Text::new(
+        "two versions of a course, homework or result: the older one is under Recently deleted",
+        "课程、作业或结果有两个版本，较早的在“最近删除”里",
+    ),
 ];
 
 /// The number of new or changed things of each [`Kind`].
@@ -144,14 +147,15 @@ impl State {
 
     fn add_file(&mut self, ProgressFile { mut items, texts, .. }: ProgressFile) -> Added {
         items.retain(|(_, item)| !matches!(item, Item::Deletion(_)));
-        let (mut added, had) = (Added::default(), self.texts().len());
+        let mut added = Added::default();
         for item in self.add_items(items) {
             if let Some(kind) = self.kind_of(&item) {
                 added.0[kind as usize] += 1;
             }
         }
-        texts.into_iter().for_each(|(editor, text)| self.add_text(editor, text));
-        added.0[Kind::Texts as usize] = self.texts().len() - had;
+        for (editor, text) in texts {
+            added.0[Kind::Texts as usize] += usize::from(self.add_text(editor, text));
+        }
         added
     }
 

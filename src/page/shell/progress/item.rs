@@ -57,16 +57,16 @@ pub(crate) enum Item {
 pub(crate) struct Course {
     link: String,
     minutes: usize,
-    title: String,
+    pub(super) title: String,
 }
 
 impl Course {
-    fn of(plan: &Plan) -> Option<Course> {
+    pub(super) fn of(plan: &Plan) -> Option<Course> {
         let course = Course { link: plan.link(), minutes: plan.minutes, title: plan.title.clone() };
         (!plan.lessons.is_empty()).then_some(course)
     }
 
-    fn plan(&self) -> Plan {
+    pub(super) fn plan(&self) -> Plan {
         let plan = paced(Plan::linked(&self.link).unwrap_or_default(), self.minutes);
         Plan { title: self.title.clone(), ..plan }
     }
@@ -117,6 +117,9 @@ impl Item {
             (Item::Followed(own), Item::Followed(earlier))
             | (Item::Planned(own), Item::Planned(earlier)) => {
                 return !is_concurrent || own.covers(earlier);
+            }
+            (Item::Tasks(own), Item::Tasks(earlier)) if is_concurrent => {
+                return earlier.iter().all(|task| own.contains(task));
             }
             (Item::Tally(own), Item::Tally(earlier)) if is_concurrent => {
                 let later = std::mem::replace(own, earlier.clone());
@@ -221,7 +224,7 @@ impl State {
                 Ok(lesson) => {
                     set(&mut teach.own, |own| *own == lesson.id, kept(is_kept, lesson.id))
                 }
-                Err(_) => self.add_text(Editor::Script, text),
+                Err(_) => _ = self.add_text(Editor::Script, text),
             },
             Item::Tally(tally) => {
                 let is_it = |own: &Tally| own.counts_the_same(&tally);

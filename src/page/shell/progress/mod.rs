@@ -16,7 +16,7 @@ use std::rc::Rc;
 use faultline_kernel::sorted;
 
 use crate::page::state::State;
-use bin::{Deleted, Deletion};
+use bin::Deletion;
 use file::{Added, FileError};
 use history::History;
 pub(crate) use item::{Item, set};
@@ -70,8 +70,9 @@ impl State {
         self.replace_items(&merged.gone, &new);
         let items = self.items();
         Rc::make_mut(&mut self.progress.history).know(items);
-        if let Some(deletion) = self.put_in_bin(Deleted::Replaced, merged.displaced) {
-            new.push(Item::Deletion(deletion));
+        let displaced = self.displace(merged.displaced);
+        if !displaced.is_empty() {
+            new.extend(displaced.into_iter().map(Item::Deletion));
             self.stamp();
         }
         new

@@ -27,6 +27,7 @@ const OPEN: Text = Text::new("Open progress", "导入进度");
 const BIN: Text = Text::new("Recently deleted ({})", "最近删除（{}）");
 const BIN_KEEPS: Text = Text::new("Kept for {} days.", "保留 {} 天。");
 const RESTORE: Text = Text::new("Restore", "恢复");
+const FOLD: Text = Text::new("Fold this warning", "收起这条警告");
 const UNSAVED: Text = Text::new(
     "Not saved: this browser’s storage is full or blocked.",
     "未能保存：浏览器的存储已满或被禁用。",
@@ -102,10 +103,21 @@ fn save(lang: Lang) -> Html {
 
 /// Draws the warning that stays while saving fails. An embedded lesson has none: its host may deny all storage.
 pub(crate) fn unsaved(state: &State) -> Html {
+    html! { if state.progress.is_unsaved && state.guise != DisplayMode::Embedded { <Unsaved /> } }
+}
+
+/// The warning can be folded into its sign, since on a phone it covers a machine.
+#[component]
+fn Unsaved() -> Html {
+    let (lang, is_open) = (use_lang(), use_state(|| true));
+    let (was_open, label) = (*is_open, if *is_open { FOLD } else { UNSAVED }.say(lang));
     html! {
-        if state.progress.is_unsaved && state.guise != DisplayMode::Embedded {
-            <div class="toast trouble unsaved">{ icon(Icon::Bad) }<p>{ UNSAVED.say(state.lang) }</p>{ save(state.lang) }</div>
-        }
+        <div class={classes!("toast", "trouble", "unsaved", (!was_open).then_some("folded"))}>
+            if was_open { { icon(Icon::Bad) }<p>{ UNSAVED.say(lang) }{ " " }{ save(lang) }</p> }
+            <button type="button" class="quiet" aria-label={label} title={label} onclick={move |_| is_open.set(!was_open)}>
+                { icon(if was_open { Icon::Close } else { Icon::Bad }) }
+            </button>
+        </div>
     }
 }
 

@@ -199,6 +199,8 @@ pub(super) struct Workspace {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub countdown: Option<Countdown>,
     pub planner_chapter: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub new_slide: Option<[String; 2]>,
     pub screen: Option<Screen>,
     #[serde(default)]
     pub map: Map,

@@ -7,7 +7,7 @@ use faultline_engine::link::{PREFIX, unpack};
 use faultline_engine::words::Lang;
 use faultline_lessons::plan::Plan;
 use faultline_protocols::program;
-use gloo::events::EventListener;
+use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::{Interval, Timeout};
 use web_sys::{Event, Storage};
 use yew::prelude::*;
@@ -305,6 +305,23 @@ pub fn use_autosave(state: &State) {
     use_effect_with(state.progress.is_unsaved, |is_unsaved| {
         let timer = is_unsaved.then(|| Interval::new(RETRY_MS, || _ = keep_changes()));
         move || drop(timer)
+    });
+    let is_at_risk = state.progress.is_unsaved
+        && state.guise != DisplayMode::Embedded
+        && state.progress.history.has_unsaved();
+    use_effect_with(is_at_risk, |is_at_risk| {
+        // The browser then asks before it closes the tab.
+        let (window, options) =
+            (gloo::utils::window(), EventListenerOptions::enable_prevent_default());
+        let listener = is_at_risk.then(|| {
+            EventListener::new_with_options(
+                &window,
+                "beforeunload",
+                options,
+                Event::prevent_default,
+            )
+        });
+        move || drop(listener)
     });
     use_effect_with((), |()| {
         let listener =

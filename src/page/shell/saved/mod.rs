@@ -123,6 +123,7 @@ fn save_workspace(state: &State) -> Workspace {
         exercise: state.teach.exercises.unplanned.map(Exercise::id),
         exercise_round: Some(state.teach.exercises.round).filter(|round| *round > 0),
         countdown: state.teach.countdown.clone(),
+        new_slide: Some(state.teach.new_slide.clone()).filter(|typed| *typed != [""; 2]),
         planner_chapter: state.teach.chapter.clone(),
         screen: Some(state.screen),
         map: state.learn.map.clone(),
@@ -312,6 +313,7 @@ fn restore_workspace(saved: &Workspace, runs: &[(usize, Run)], state: &mut State
     state.teach.exercises.unplanned = saved.exercise.as_deref().and_then(Exercise::with_id);
     state.teach.exercises.round = saved.exercise_round.unwrap_or(0);
     state.teach.countdown.clone_from(&saved.countdown);
+    state.teach.new_slide = saved.new_slide.clone().unwrap_or_default();
     state.teach.chapter.clone_from(&saved.planner_chapter);
     state.challenge = saved.challenge.as_ref().and_then(|it| {
         let lesson = faultline_lessons::find(&it.lesson)?;

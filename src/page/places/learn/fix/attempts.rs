@@ -61,6 +61,9 @@ pub(crate) struct Attempts {
     /// The script of the watched run, while the chosen fix is judged again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     earlier_attack: Option<String>,
+    /// Whether a fix has worked whose verdict is no longer kept.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    was_fixed: bool,
     /// The result of the learner's attack under the chosen fix.
     #[serde(skip)]
     pub(super) own_attack: Option<AttackResult>,
@@ -108,6 +111,7 @@ impl AttemptsByLesson {
         match self.0.iter_mut().find(|own| own.subject.is_edition_of(&picks.subject)) {
             _ if !is_kept => self.0.retain(|own| !own.subject.is_edition_of(&picks.subject)),
             Some(own) => {
+                own.was_fixed |= picks.was_fixed;
                 picks.tried.into_iter().for_each(|pick| own.add(&pick.name, pick.program));
                 if own.subject != picks.subject {
                     // No lesson has this edition, so the picks are checked against the lesson's fixes again.
@@ -129,7 +133,7 @@ impl AttemptsByLesson {
     /// Returns whether a fix has withstood the attack, in any edition of the lesson.
     pub(super) fn has_fixed(&self, subject: &Subject) -> bool {
         let attempts = self.0.iter().find(|attempts| attempts.subject.is_edition_of(subject));
-        attempts.is_some_and(|attempts| attempts.tried.iter().any(Attempt::works))
+        attempts.is_some_and(Attempts::has_fixed)
     }
 
     /// Returns a lesson's attempts, creating them or migrating them to its current edition, and
@@ -152,6 +156,7 @@ impl AttemptsByLesson {
                 new: Vec::new(),
                 retired: Vec::new(),
                 earlier_attack: None,
+                was_fixed: false,
                 own_attack: None,
             },
         };
@@ -191,8 +196,9 @@ impl Attempts {
         &self.subject.lesson
     }
 
-    /// Adds the picks that only `other` has.
+    /// Adds the win and the picks that only `other` has.
     pub(crate) fn absorb(&mut self, other: &Attempts) {
+        self.was_fixed |= other.was_fixed;
         for pick in &other.tried {
             if self.named(&pick.name).is_none() {
                 self.tried.push(pick.clone());
@@ -234,7 +240,12 @@ impl Attempts {
         }
     }
 
+    fn has_fixed(&self) -> bool {
+        self.was_fixed || self.tried.iter().any(Attempt::works)
+    }
+
     fn forget_answers(&mut self) {
+        self.was_fixed = self.has_fixed();
         self.await_answers();
         self.chosen = None;
         self.watched = None;

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use super::exercise::Work;
 use super::judge;
 use crate::page::shell::place::{Place, Screen};
+use crate::page::shell::progress::Item;
 use crate::page::shell::progress::bin::Deleted;
 use crate::page::shell::route::Route;
 use crate::page::state::State;
@@ -144,7 +145,11 @@ impl State {
         }
         self.make_way();
         self.go_home(Place::Learn);
-        self.learn.homework.tasks = tasks.into_iter().map(HomeworkTask::id).collect();
+        let ids = Vec::from_iter(tasks.into_iter().map(HomeworkTask::id));
+        let earlier = std::mem::replace(&mut self.learn.homework.tasks, ids);
+        if earlier.iter().any(|id| !self.learn.homework.tasks.contains(id)) {
+            self.displace(vec![Item::Tasks(earlier)]);
+        }
         self.learn.shows_homework = true;
         Some(())
     }

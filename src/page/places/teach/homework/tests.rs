@@ -377,6 +377,15 @@ fn two_tabs_lose_none_of_each_others_solutions() {
 }
 
 #[test]
+fn a_won_fix_has_its_tick_in_another_browser_before_it_is_judged_again() {
+    let (mut office, mut home) = (student("A"), State::new(Lang::En, true));
+    pick(&mut office, 0);
+    home.open_progress(Ok(office.progress_file(Vec::new())));
+    follow(&mut home, "learn/review-balance");
+    assert!(home.has_fixed(faultline_lessons::find("review-balance").unwrap()));
+}
+
+#[test]
 fn a_link_that_is_cut_off_says_so_and_keeps_the_homework() {
     let mut page = student("A");
     follow(&mut page, &LINK[..LINK.len() - 2]);

@@ -50,7 +50,7 @@ pub(crate) fn home(state: &State, act: &Callback<Act>) -> Html {
         (
             PLANNER,
             Text::new("Plan a course", "安排课程"),
-            html! { <Planner plan={teach.planned.clone()} chapter={teach.chapter.clone()} own={teach.own.clone()} /> },
+            html! { <Planner plan={teach.planned.clone()} chapter={teach.chapter.clone()} own={teach.own.clone()} new_slide={teach.new_slide.clone()} /> },
         ),
         (
             OWN_LESSONS,

@@ -56,13 +56,16 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new, run }: &OwnLessonsProps
     let button = |label: Text, does| html! { <button type="button" class="link" onclick={on_click(&act, Act::Course(does))}>{ label.say(lang) }</button> };
     let card = |id: &&'static str| {
         let lesson = find(id)?;
+        // Slides may share their heading, so a card shows how its text begins.
+        let slide = lesson.script.task.parts.first().filter(|_| lesson.is_text());
+        let teaser = slide.map_or(lesson.teaser(lang), |part| part.text.say(lang));
         Some(html! {
             <li class="hub-card">
                 <header>
                     <h3><Link to={rehearsal(id)}>{ lesson.title(lang) }</Link></h3>
                     { button(REMOVE, CourseAct::Remove(id)) }
                 </header>
-                <p>{ prose(lesson.teaser(lang)) }</p>
+                <p>{ prose(teaser.lines().next().unwrap_or_default()) }</p>
                 <footer>
                     { button(EDIT, CourseAct::Edit(id)) }
                     { download(SAVE.say(lang), format!("{}.script", lesson.title(lang)), &lesson.source) }

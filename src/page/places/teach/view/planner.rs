@@ -30,7 +30,7 @@ const NEW_SLIDE: Text = Text::new("Add a slide of text", "添加一页文字");
 const HEADING: Text = Text::new("Heading", "标题");
 const BODY: Text = Text::new("Text, a paragraph a line", "正文，每行一段");
 const ADD: Text = Text::new("Add at the end", "添加到末尾");
-const CLEAR: Text = Text::new("Clear", "清空");
+const CLEAR: Text = Text::new("Clear the course", "清空课程");
 
 /// A chapter of the map, or the trainer's own lessons.
 struct Group {
@@ -74,10 +74,11 @@ pub(super) struct PlannerProps {
     pub chapter: Option<String>,
     /// The ids of the trainer's own lessons.
     pub own: Vec<&'static str>,
+    pub new_slide: [String; 2],
 }
 
 #[component]
-pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Html {
+pub(super) fn Planner(PlannerProps { plan, chapter, own, new_slide }: &PlannerProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
     let groups = groups(lang, own);
     let open =
@@ -146,7 +147,7 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Htm
                     <label class="field wide">{ TITLE.say(lang) }
                         <input type="text" maxlength={LONGEST_TITLE.to_string()} value={plan.title.clone()} oninput={name} />
                     </label>
-                    <NewSlide />
+                    <NewSlide typed={new_slide.clone()} />
                     <label class="field">{ MINUTES.say(lang) }
                         <input type="number" min={LESSON_MINUTES.start().to_string()} max={LESSON_MINUTES.end().to_string()}
                             value={shown_minutes(plan)} placeholder={AUTOMATIC.say(lang)} onchange={pace} />
@@ -157,31 +158,41 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own }: &PlannerProps) -> Htm
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct NewSlideProps {
+    /// The heading and the text.
+    typed: [String; 2],
+}
+
 /// Draws the form that adds a slide of plain text.
 #[component]
-fn NewSlide() -> Html {
+fn NewSlide(NewSlideProps { typed }: &NewSlideProps) -> Html {
     let (lang, send) = (use_lang(), use_send());
-    let (heading, body) = (use_node_ref(), use_node_ref());
-    let onsubmit = {
-        let (heading, body) = (heading.clone(), body.clone());
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let fields = heading.cast::<HtmlInputElement>().zip(body.cast::<HtmlTextAreaElement>());
-            let Some((heading, body)) = fields else { return };
-            if heading.value().trim().is_empty() || body.value().trim().is_empty() {
-                return;
-            }
-            send.emit(Message::Teach(TeachMessage::AddSlide(heading.value(), body.value())));
-            heading.set_value("");
-            body.set_value("");
+    let was_begun = *use_memo((), |()| typed.iter().any(|text| !text.is_empty()));
+    let fields = (use_node_ref(), use_node_ref());
+    let (heading, body) = fields.clone();
+    let read = move || {
+        let heading = fields.0.cast::<HtmlInputElement>().map(|field| field.value());
+        let body = fields.1.cast::<HtmlTextAreaElement>().map(|field| field.value());
+        [heading, body].map(Option::unwrap_or_default)
+    };
+    let oninput = {
+        let read = read.clone();
+        send.reform(move |_| Message::Teach(TeachMessage::TypeSlide(read())))
+    };
+    let onsubmit = move |event: SubmitEvent| {
+        event.prevent_default();
+        let [heading, body] = read();
+        if !heading.trim().is_empty() && !body.trim().is_empty() {
+            send.emit(Message::Teach(TeachMessage::AddSlide(heading, body)));
         }
     };
     html! {
-        <details class="new-slide">
+        <details class="new-slide" open={was_begun}>
             <summary>{ NEW_SLIDE.say(lang) }</summary>
-            <form {onsubmit}>
-                <label class="field">{ HEADING.say(lang) }<input type="text" required=true maxlength={LONGEST_TITLE.to_string()} ref={heading} /></label>
-                <label class="field">{ BODY.say(lang) }<textarea required=true rows="4" maxlength="2000" ref={body} /></label>
+            <form {onsubmit} {oninput}>
+                <label class="field">{ HEADING.say(lang) }<input type="text" required=true maxlength={LONGEST_TITLE.to_string()} value={typed[0].clone()} ref={heading} /></label>
+                <label class="field">{ BODY.say(lang) }<textarea required=true rows="4" maxlength="2000" value={typed[1].clone()} ref={body} /></label>
                 <button type="submit">{ ADD.say(lang) }</button>
             </form>
         </details>

@@ -245,6 +245,43 @@ fn every_delete_can_be_undone_also_after_a_reload() {
 }
 
 #[test]
+fn a_restored_slide_returns_to_its_place_in_the_course_as_it_is_now() {
+    let mut tab = browser_with("trainer-course-lesson-homework").open();
+    let mut expected = tab.teach.planned.toggle("the-herd");
+    tab.does(Act::Course(CourseAct::Remove(expected.lessons[0])));
+    let (undo, longer) = (undo(&tab), tab.teach.planned.toggle("the-herd"));
+    expected.title = "Renamed".into();
+    tab.does_all(
+        [TeachMessage::Plan(longer), TeachMessage::Title("Renamed".into())].map(Message::Teach),
+    );
+    tab.does(undo);
+    assert!(tab.teach.planned == expected && tab.progress.bin.is_empty());
+}
+
+#[test]
+fn a_course_and_homework_that_others_replace_can_be_restored() {
+    let mut tab = browser_with("homework-student").open();
+    tab.go("course-double-spend.the-herd");
+    let had = (tab.plan.clone(), tab.homework_route());
+    tab.go(&READING_PATHS[0].plan().link());
+    let undo = undo(&tab);
+    tab.go("learn/homework/balance-fix");
+    let homework = tab.progress.bin[1].at;
+    tab.does(undo);
+    tab.does(Act::Undelete(homework));
+    assert!((tab.plan.clone(), tab.homework_route()) == had);
+}
+
+#[test]
+fn a_half_typed_slide_outlives_a_rehearsal_and_a_reload() {
+    let (mut tab, typed) = (Browser::default().open(), ["Rules", "No phones"].map(String::from));
+    tab.does_all([Message::Teach(TeachMessage::TypeSlide(typed.clone()))]);
+    tab.go("teach/double-spend");
+    tab.reload();
+    assert_eq!(tab.teach.new_slide, typed);
+}
+
+#[test]
 fn the_bin_keeps_a_deletion_for_thirty_days() {
     let browser = browser_with("class-trainer");
     let mut tab = browser.open();
