@@ -1,4 +1,4 @@
-// Shows CodeMirror in place of the text area in each <code-area>: see src/page/places/code/view/area.rs. The page's program goes
+// Shows CodeMirror in place of the text area in each <code-area>: see src/page/sections/code/view/area.rs. The page's program goes
 // on using the text area, which is hidden but keeps the text, sends `input` events and stands for the editor.
 import { defaultKeymap, history, historyField, historyKeymap } from "@codemirror/commands";
 import { bracketMatching, indentUnit } from "@codemirror/language";

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// The reason why a file has given no text. Lines are counted from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum ReadError {
+pub enum ReadError {
     /// The browser could not read the file.
     Unreadable,
     TooLarge {

@@ -5,7 +5,7 @@ use faultline_engine::script::nearest;
 use faultline_engine::words::Lang;
 use faultline_lessons::scripts::BUILT_IN;
 
-use crate::page::places::learn::find::find;
+use crate::page::sections::learn::find::find;
 
 /// Returns a protocol's name on the command line: `lock/redis`.
 pub(super) fn path(entry: &Entry) -> String {

@@ -5,7 +5,8 @@ use std::{fs, io};
 
 use clap::Args;
 
-use crate::page::places::learn::plain::{MARK, files};
+use crate::page::base::route::PLAIN_PAGES;
+use crate::page::sections::learn::plain::files;
 
 #[derive(Args)]
 pub(super) struct PlainPages {
@@ -19,8 +20,10 @@ pub(super) struct PlainPages {
 impl PlainPages {
     pub(super) fn write(&self) -> io::Result<()> {
         let index = self.site.join("index.html");
-        let (page, mark) =
-            (fs::read_to_string(&index)?, format!("<meta name=\"{MARK}\" content=\"learn/\">"));
+        let (page, mark) = (
+            fs::read_to_string(&index)?,
+            format!("<meta name=\"{PLAIN_PAGES}\" content=\"learn/\">"),
+        );
         for (path, text) in files::all(self.site_url.as_deref()) {
             let file = self.site.join(path);
             fs::create_dir_all(file.parent().unwrap_or(&self.site))?;

@@ -1,6 +1,6 @@
 //! Runs that are easy to explain wrongly, and what the page says of them.
 
-use faultline::page::state::{Act, PlayAct};
+use faultline::page::{FreePlayMessage, LessonMessage, PlayerMessage};
 use faultline_engine::explain::what_if::Sweep;
 use faultline_engine::explain::why::why;
 use faultline_engine::script::judge;
@@ -103,7 +103,7 @@ fn a_transfer_that_waited_for_a_bank_is_settled_once_it_is_back() {
     let mut session = Session::with(BANK_COMES_BACK);
     assert!(!session.is_red() && !session.ledger().contains("never settled"));
     let blocked = session.page.run().look().index().breaks()[0].1;
-    session.act(Act::Seek(blocked as usize));
+    session.send(PlayerMessage::Seek(blocked as usize));
     assert!(session.is_red());
 }
 
@@ -176,9 +176,9 @@ fn a_run_that_is_changed_halfway_has_its_outcome_ahead() {
     let mut session = Session::with(
         "run commit/two-phase\nat 0s submit transfer 7\nplay 4 steps\ncrash transfers\ncrash bank-south\nplay 3 steps\n",
     );
-    session.act(Act::Play(PlayAct::RemoveFault(2)));
+    session.send(FreePlayMessage::RemoveFault(2));
     assert!(!session.is_red());
-    session.act(Act::Seek(usize::MAX));
+    session.send(PlayerMessage::Seek(usize::MAX));
     assert!(session.is_red());
 }
 
@@ -188,7 +188,7 @@ fn longer_work_is_played_on_to_the_second_charge() {
     for (name, value, is_red) in
         [("bank-timeout", "60s", true), ("bank-timeout", "10s", false), ("work", "25s", true)]
     {
-        session.act(Act::Set(name, value.into()));
+        session.send(FreePlayMessage::Set(name, value.into()));
         assert_eq!(session.is_red(), is_red, "{name} {value}");
     }
 }
@@ -218,18 +218,18 @@ fn no_protocol_is_green_with_half_a_transfer() {
 #[test]
 fn the_ledger_is_red_as_soon_as_two_hold_the_lock() {
     let mut session = Session::new();
-    session.act(Act::OpenLesson("the-clock-that-jumped"));
+    session.send(LessonMessage::Open("the-clock-that-jumped"));
     let both = session.page.run().look().index().breaks()[0].1;
-    session.act(Act::Seek(both as usize));
+    session.send(PlayerMessage::Seek(both as usize));
     assert!(session.is_red() && session.ledger().contains("two hold the lock"));
 }
 
 #[test]
 fn a_payment_is_committed_before_its_server_hears_of_it() {
     let mut session = Session::new();
-    session.act(Act::OpenLesson("double-spend"));
+    session.send(LessonMessage::Open("double-spend"));
     let overdrawn = session.page.run().look().index().breaks()[0].1;
-    session.act(Act::Seek(overdrawn as usize));
+    session.send(PlayerMessage::Seek(overdrawn as usize));
     assert!(session.is_red() && !session.ledger().contains("not done"));
 }
 
@@ -264,7 +264,7 @@ fn a_transfer_that_is_aborted_after_its_customer_gave_up_lacks_only_the_answer()
             .iter()
             .all(|cause| !cause.note.contains("never settled"))
     );
-    session.act(Act::Seek(60));
+    session.send(PlayerMessage::Seek(60));
     assert_eq!(headline(Lang::En, &session), "Transfer 7 blocked: banks in doubt");
     assert!(told(&session).contains("are in doubt, and the coordinator is down"));
 }

@@ -1,13 +1,19 @@
 //! The page and its laboratory together, without a browser.
 
-use super::session::Session;
+use faultline::page::notice::Notice;
 use faultline::page::run::Run;
-use faultline::page::state::notice::Notice;
-use faultline::page::state::{Act, LabAct, OpenRun};
+use faultline::page::{
+    FreePlayMessage, LearnMessage, PageMessage, PlayerMessage, PreferencesMessage, SheetMessage,
+    WhyMessage, saved,
+};
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
+use faultline_lab::message::Topic;
 use faultline_lab::sheet::{Block, Kind};
 use faultline_lab::{Command, Goal};
+use serde_json::Value;
+
+use super::session::{Session, shown_index};
 
 #[test]
 fn what_is_found_is_opened_where_the_law_breaks_and_can_be_explained() {
@@ -16,28 +22,29 @@ fn what_is_found_is_opened_where_the_law_breaks_and_can_be_explained() {
     session.ask(Command::Search(Goal::Break), Some(0));
     assert_eq!(session.sheet().title, "It breaks");
     assert!(session.text().contains("breaks with 1 "), "{}", session.text());
-    assert_eq!((session.page.runs.len(), session.page.at), (2, 1));
+    assert_eq!((session.page.cx.runs.count(), shown_index(&session.page)), (2, 1));
     let here = session.page.run().look().position();
     assert_eq!(session.page.run().look().world().books().payments[0].times(), 2);
 
-    let buttons = session.sheet().blocks.iter().flat_map(|block| match block {
+    let sheet = session.sheet();
+    let buttons = sheet.blocks.iter().flat_map(|block| match block {
         Block::Buttons(buttons) => &buttons[..],
         _ => &[],
     });
     let why = buttons.filter_map(|button| Some((button.explains.clone()?, button.run))).next();
     let (law, run) = why.expect("a button for Why?");
     assert_eq!(law, "an_order_is_charged_once");
-    session.act(Act::ToStart);
-    session.act(Act::Why { law, found: Some(run) });
-    assert_eq!((session.page.at, session.page.runs.len()), (1, 2));
+    session.send(PlayerMessage::ToStart);
+    session.send(WhyMessage::Toggle { law, found: Some(run) });
+    assert_eq!((shown_index(&session.page), session.page.cx.runs.count()), (1, 2));
     assert_eq!(session.page.run().look().position(), here);
 }
 
 fn grid_of(sql: &str) -> Session {
     let script = Script::parse(&format!("run wallet/sql\nprogram\n{sql}")).unwrap();
     let mut session = Session::new();
-    session.act(Act::Open(OpenRun(Run::new(script.timeline()))));
-    session.act(Act::Lab(LabAct::Ask(Command::Grid, None)));
+    session.send(PlayerMessage::Open(Box::new(Run::new(script.timeline()))));
+    session.send(SheetMessage::Ask(Command::Grid, None));
     session
 }
 
@@ -106,7 +113,7 @@ fn of_several_laws_the_most_serious_is_shown() {
 #[test]
 fn with_fencing_the_law_is_proved_within_its_bounds_in_both_languages() {
     let mut session = Session::new();
-    session.act(Act::Set("fencing", "on".into()));
+    session.send(FreePlayMessage::Set("fencing", "on".into()));
     session.ask(Command::Form(Goal::Prove), None);
     session.ask(Command::Search(Goal::Prove), Some(0));
     assert_eq!(session.sheet().title, "It holds");
@@ -117,8 +124,8 @@ fn with_fencing_the_law_is_proved_within_its_bounds_in_both_languages() {
         "{said}"
     );
     assert!(said.contains("Not tried: set a clock forward, "), "{said}");
-    assert_eq!(session.page.runs.len(), 2, "nothing was opened but the run with fencing");
-    session.act(Act::NextLang);
+    assert_eq!(session.page.cx.runs.count(), 2, "nothing was opened but the run with fencing");
+    session.send(PreferencesMessage::NextLang);
     assert_eq!(session.sheet().title, "成立");
 }
 
@@ -126,8 +133,8 @@ fn with_fencing_the_law_is_proved_within_its_bounds_in_both_languages() {
 #[ignore = "thorough"]
 fn money_that_an_outage_loses_is_not_called_safe() {
     let mut session = Session::new();
-    session.act(Act::Follow("play-checkout/webhooks".into()));
-    session.act(Act::Set("duplicates", "unique-id".into()));
+    session.send(PageMessage::Follow("play-checkout/webhooks".into()));
+    session.send(FreePlayMessage::Set("duplicates", "unique-id".into()));
     session.ask(Command::BreakAny, Some(0));
     let said = session.text();
     assert_eq!(session.sheet().title, "An outage can lose money", "{said}");
@@ -135,7 +142,7 @@ fn money_that_an_outage_loses_is_not_called_safe() {
         said.contains("1 crash of database (down for 24 h") && !said.contains("is safe"),
         "{said}"
     );
-    session.act(Act::NextLang);
+    session.send(PreferencesMessage::NextLang);
     assert!(session.text().contains("资金可能永久丢失"), "{}", session.text());
 }
 
@@ -148,8 +155,8 @@ const BLOCKS: &str = "It holds, but it can block";
 fn what_must_happen_in_the_end_is_asked_for_where_others_can_go_on() {
     for (acquire, title) in [("set-nx-px", BLOCKS), ("setnx-then-expire", "It breaks")] {
         let mut session = Session::new();
-        session.act(Act::Set("fencing", "on".into()));
-        session.act(Act::Set("acquire", acquire.into()));
+        session.send(FreePlayMessage::Set("fencing", "on".into()));
+        session.send(FreePlayMessage::Set("acquire", acquire.into()));
         // Whatever was filled in before is not meant.
         session.ask(Command::Form(Goal::Break), None);
         session.fill("law", "money_is_conserved");
@@ -191,7 +198,7 @@ fn what_a_payment_costs_is_drawn_and_can_be_saved() {
 fn without_time_a_lock_is_proved() {
     for (fencing, title) in [("on", "It holds"), ("off", "It breaks")] {
         let mut session = Session::new();
-        session.act(Act::Set("fencing", fencing.into()));
+        session.send(FreePlayMessage::Set("fencing", fencing.into()));
         session.ask(Command::Form(Goal::Prove), None);
         session.fill("way", "asynchronous");
         session.fill("timers", "4");
@@ -245,7 +252,7 @@ fn with_another_law_other_bounds_are_proposed_but_what_was_filled_in_stays() {
     assert!(session.text().contains("<option value=\"all\" selected>"), "{}", session.text());
 
     // Another language redraws everything with the values that were entered.
-    session.act(Act::Lang(Lang::Zh));
+    session.send(PreferencesMessage::Lang(Lang::Zh));
     assert!(session.text().contains("<option value=\"every_order_is_settled\" selected>"));
     assert_eq!(ticked(&session), ["crash", "pause", "duplicate", "delay"]);
 }
@@ -255,7 +262,7 @@ fn what_was_filled_in_is_told_until_it_has_arrived() {
     let mut session = Session::new();
     session.ask(Command::Form(Goal::Prove), None);
     // A busy page may deliver only its last ask.
-    session.page.act(Act::Lab(LabAct::Fill("faults".into(), "0".into())));
+    session.page.send(SheetMessage::Fill("faults".into(), "0".into()));
     session.fill("drop", "");
     session.ask(Command::Search(Goal::Prove), Some(0));
     assert!(session.text().contains("holds without faults"), "{}", session.text());
@@ -266,7 +273,7 @@ fn the_law_that_the_form_shows_is_the_one_that_is_searched_for() {
     let mut session = Session::new();
     let script = faultline_lessons::scripts::find("the-owner-died").expect("a script").text;
     let run = Script::parse(script).expect("it can be read").play().timeline;
-    session.act(Act::Open(OpenRun(Run::new(run))));
+    session.send(PlayerMessage::Open(Box::new(Run::new(run))));
     session.ask(Command::Form(Goal::Break), None);
     assert!(session.text().contains("<option value=\"every_order_is_settled\" selected>"));
     session.ask(Command::Search(Goal::Break), Some(0));
@@ -276,16 +283,20 @@ fn the_law_that_the_form_shows_is_the_one_that_is_searched_for() {
 #[test]
 #[ignore = "thorough"]
 fn the_par_of_every_challenge_is_one_fault() {
+    let challenge = |session: &Session| {
+        let session = saved::save(&session.page);
+        let mut records = session.lines().map(|line| line.parse::<Value>().expect("JSON"));
+        records.find_map(|record| record["workspace"]["challenge"].as_object().cloned())
+    };
     for lesson in
         faultline_lessons::LESSONS.iter().filter(|lesson| lesson.script.task.challenge.is_some())
     {
         let mut session = Session::new();
-        session.act(Act::Challenge(Some(lesson.id)));
-        let taken = session.page.challenge.as_ref().expect("it was taken up");
-        assert_eq!(taken.par, Some(1), "{}", lesson.id);
-        assert!(!session.page.lab.is_open(), "the diagram keeps its place");
-        session.act(Act::Challenge(None));
-        assert!(session.page.challenge.is_none());
+        session.send(LearnMessage::Challenge(Some(lesson.id)));
+        assert_eq!(challenge(&session).expect("it was taken up")["par"], 1, "{}", lesson.id);
+        assert!(session.panel().is_none(), "the diagram keeps its place");
+        session.send(LearnMessage::Challenge(None));
+        assert!(challenge(&session).is_none());
     }
 }
 
@@ -293,11 +304,11 @@ fn the_par_of_every_challenge_is_one_fault() {
 fn clicks_faster_than_their_delivery_all_count() {
     let mut session = Session::new();
     session.ask(Command::Form(Goal::Break), None);
-    session.tell(Act::Lab(LabAct::Ask(Command::Search(Goal::Break), Some(0))));
+    session.tell(SheetMessage::Ask(Command::Search(Goal::Break), Some(0)));
     let press = |session: &mut Session, times| {
-        let before = session.page.lab.number();
+        let before = session.page.cx.jobs.count();
         for _ in 0..times {
-            session.page.act(Act::Lab(LabAct::Ask(Command::Pause, None)));
+            session.page.send(SheetMessage::Ask(Command::Pause, None));
         }
         session.carry(before);
         session.runner.is_busy()
@@ -306,9 +317,9 @@ fn clicks_faster_than_their_delivery_all_count() {
     assert!(!press(&mut session, 1));
     assert!(!press(&mut session, 4));
     // Changing the language at that moment must not lose a click.
-    let before = session.page.lab.number();
-    session.page.act(Act::Lab(LabAct::Ask(Command::Pause, None)));
-    session.page.act(Act::Lang(Lang::Zh));
+    let before = session.page.cx.jobs.count();
+    session.page.send(SheetMessage::Ask(Command::Pause, None));
+    session.page.send(PreferencesMessage::Lang(Lang::Zh));
     session.carry(before);
     assert!(session.runner.is_busy());
 }
@@ -316,24 +327,26 @@ fn clicks_faster_than_their_delivery_all_count() {
 #[test]
 fn answers_to_what_is_no_longer_asked_are_not_shown() {
     let mut session = Session::new();
-    session.page.act(Act::Lab(LabAct::Ask(Command::History, None)));
-    let text = session.page.lab.outgoing(0).next().expect("an ask");
+    session.page.send(SheetMessage::Ask(Command::History, None));
+    let text = session.page.cx.jobs.request(Topic::Sheet).expect("an ask");
     session.runner.ask(&text);
     let answer = session.runner.work(|| 0.0).expect("an answer");
-    session.page.act(Act::Lab(LabAct::Leave));
-    session.page.act(Act::Lab(LabAct::Answered(answer)));
-    assert!(session.page.lab.sheet().is_none() && !session.page.lab.is_open());
-    session.page.act(Act::Lab(LabAct::Answered("nonsense".into())));
-    assert!(session.page.lab.sheet().is_none());
+    session.page.send(SheetMessage::Leave);
+    session.page.send(PageMessage::Worker(Some(answer)));
+    assert!(session.panel().is_none());
+    session.page.send(PageMessage::Worker(Some("nonsense".into())));
+    assert!(session.panel().is_none());
     assert!(!Command::Leave.begins_job());
 }
 
 #[test]
 fn a_request_that_a_newer_worker_cannot_read_ends_in_a_notice() {
     let mut session = Session::new();
-    session.page.act(Act::Lab(LabAct::Ask(Command::History, None)));
-    let text = session.page.lab.outgoing(0).next().expect("an ask").replace("History", "Retired");
+    session.page.send(SheetMessage::Ask(Command::History, None));
+    let text =
+        session.page.cx.jobs.request(Topic::Sheet).expect("an ask").replace("History", "Retired");
     let answer = session.runner.ask(&text).expect("an answer");
-    session.page.act(Act::Lab(LabAct::Answered(answer)));
-    assert_eq!((session.page.lab.is_open(), session.page.notice), (false, Some(Notice::Updated)));
+    session.page.send(PageMessage::Worker(Some(answer)));
+    assert!(session.panel().is_none());
+    assert_eq!(session.page.cx.notice, Some(Notice::Updated));
 }

@@ -1,7 +1,6 @@
 //! Every lesson shows the run that it speaks of.
 
-use faultline::page::saved;
-use faultline::page::state::{Act, State};
+use faultline::page::{LessonMessage, PageMessage, State, saved};
 use faultline_engine::words::Lang;
 use faultline_lessons::{LESSONS, Side};
 use faultline_tiers::sweep;
@@ -14,7 +13,7 @@ fn at_part(id: &str, part: usize) -> Session {
     let mut names = source.lines().filter_map(|line| line.strip_prefix("say[")?.split(']').next());
     let name = names.nth(part - 1).expect("a part");
     let mut session = Session::new();
-    session.act(Act::Follow(format!("learn/{id}/{name}")));
+    session.send(PageMessage::Follow(format!("learn/{id}/{name}")));
     session
 }
 
@@ -52,7 +51,7 @@ fn a_question_stands_over_the_run_that_answers_it() {
                 && text.1 == Side::Mistake
                 && lesson.script.task.parts[number].cured;
             let presses = 1 + usize::from(passes_recap) + usize::from(passes_fix_it);
-            (0..presses).for_each(|_| session.act(Act::Lesson { onward: true }));
+            (0..presses).for_each(|_| session.send(LessonMessage::Turn { onward: true }));
             let question @ (asked_at, side, step) = place(&session.page);
             let (_, answered_by, answered_at) = place(&at_part(lesson.id, number + 1).page);
             assert_eq!((asked_at, side), (number, answered_by), "{}", lesson.id);
@@ -62,7 +61,7 @@ fn a_question_stands_over_the_run_that_answers_it() {
             assert!(0 < step && step < answered_at && !session.is_red(), "{}", lesson.id);
             let reloaded = saved::restore(&saved::save(&session.page), State::new(Lang::En, true));
             assert_eq!(place(&reloaded.expect("a session")), question, "{}", lesson.id);
-            (0..presses).for_each(|_| session.act(Act::Lesson { onward: false }));
+            (0..presses).for_each(|_| session.send(LessonMessage::Turn { onward: false }));
             assert_eq!(place(&session.page), text, "{}", lesson.id);
         }
     }

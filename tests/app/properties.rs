@@ -1,6 +1,6 @@
 //! What is said about a run is true: checked on 50 seeded runs with several faults in each arena.
 
-use faultline::page::state::{Act, PlayAct};
+use faultline::page::FreePlayMessage;
 use faultline_engine::catalog::{self, ARENAS, Arena, Setup};
 use faultline_engine::explain::what_if::{Dial, Sweep};
 use faultline_engine::explain::why::why;
@@ -118,9 +118,9 @@ fn broken_in_the_end(session: &Session) -> Vec<Law> {
     broken(&run)
 }
 
-fn after(script: &str, act: Act) -> Session {
+fn after(script: &str, change: FreePlayMessage) -> Session {
     let mut session = Session::with(script);
-    session.act(act);
+    session.send(change);
     session
 }
 
@@ -155,7 +155,7 @@ fn removing_a_fault_does_what_why_has_said() {
                 let is_needed = note == "Without this, the law is not broken.";
                 let is_spare = remarks.contains(&format!("Step {step} was not needed"));
                 if is_needed || is_spare || note.ends_with("the law breaks in another way.") {
-                    let without = after(&script, Act::Play(PlayAct::RemoveFault(nth)));
+                    let without = after(&script, FreePlayMessage::RemoveFault(nth));
                     let holds = !broken_in_the_end(&without).contains(&law);
                     assert_eq!(holds, is_needed, "{law:?} without step {step} of\n{script}");
                     *if is_needed { &mut needed } else { &mut replaceable } += 1;
@@ -195,7 +195,7 @@ fn a_number_that_makes_no_difference_was_tried_at_both_ends() {
         };
         for (end, typed) in ends {
             assert!(only_ending.contains(&what_if::value(Lang::En, dial, end)), "{said}{script}");
-            let changed = after(&script, Act::Set(quantity.name, typed));
+            let changed = after(&script, FreePlayMessage::Set(quantity.name, typed));
             assert_eq!(broken_in_the_end(&changed), broken_in_the_end(&session), "{said}{script}");
         }
         claims += 1;
@@ -213,12 +213,15 @@ fn a_run_that_is_played_again_ends_at_its_outcome() {
         }
         let (knobs, first) = (run.setup().entry.knobs, run.rules().len());
         let switched = pick(&mut rng, knobs.switches).and_then(|switch| {
-            Some(Act::Set(switch.name, pick(&mut rng, switch.values)?.name.into()))
+            Some(FreePlayMessage::Set(switch.name, pick(&mut rng, switch.values)?.name.into()))
         });
-        let slower =
-            pick(&mut rng, knobs.quantities).map(|number| Act::Set(number.name, "25s".into()));
-        let edits = [PlayAct::RemoveFault(first), PlayAct::FaultLasts(first, Some(Span::s(15)))];
-        for change in edits.map(Act::Play).into_iter().chain(switched).chain(slower) {
+        let slower = pick(&mut rng, knobs.quantities)
+            .map(|number| FreePlayMessage::Set(number.name, "25s".into()));
+        let edits = [
+            FreePlayMessage::RemoveFault(first),
+            FreePlayMessage::FaultLasts(first, Some(Span::s(15))),
+        ];
+        for change in edits.into_iter().chain(switched).chain(slower) {
             let session = after(&script, change);
             let mut again = shown(&session);
             again.seek(again.len());

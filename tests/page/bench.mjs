@@ -4,7 +4,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { heldFault } from "./bench-hand.mjs";
+import { heldFault } from "./bench-drag.mjs";
 import { fixVerdicts, whyHeadlines } from "./bench-why.mjs";
 import { begin, breakTheLock, codeOf, doHomework, setLockExercise } from "./classroom.mjs";
 import { ACTIVITIES, faultline, ignore, root, showPane, start, started } from "./harness.mjs";
@@ -454,10 +454,10 @@ async function repair(site) {
   }
 }
 
-const hand = (site) => heldFault(site, { row, at });
+const drag = (site) => heldFault(site, { row, at });
 const why = (site) => whyHeadlines(site, { row, at });
 const verdicts = (site) => fixVerdicts(site, { row, at });
-const PARTS = { hand, why, verdicts, visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, repair, rush: rushHour, spots: weakSpots, class: handIns, homework };
+const PARTS = { drag, why, verdicts, visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, repair, rush: rushHour, spots: weakSpots, class: handIns, homework };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 

@@ -1,4 +1,4 @@
-// A first draft, from its card to its end. src/page/places/playground/draft/tests.rs has the rules.
+// A first draft, from its card to its end. src/page/sections/playground/draft/tests.rs has the rules.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { middle, pickUp, place } from "./dragging.mjs";

@@ -1,4 +1,4 @@
-// A run of the Playground becomes a lesson. src/page/places/code/run_lesson/tests.rs checks such lessons in all arenas.
+// A run of the Playground becomes a lesson. src/page/sections/code/run_lesson/tests.rs checks such lessons in all arenas.
 import { after, before, test } from "node:test";
 import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
 import { goTo, headlineIs, setSwitch, sheet, walk } from "./visitor.mjs";

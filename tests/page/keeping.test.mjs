@@ -1,4 +1,4 @@
-// Work outlives a second tab, full storage and a wrong click. src/page/shell/progress/tests has the rules.
+// Work outlives a second tab, full storage and a wrong click. src/page/sections/progress/tests has the rules.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

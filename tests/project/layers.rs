@@ -63,11 +63,15 @@ const LAYERS: &[(&str, &[Layer])] = &[
             ("encoding", &[]),
             ("protocols", &[]),
             ("interpreters", &[]),
-            ("page", &["mutated", "encoding", "interpreters"]),
-            ("cli", &["mutated", "encoding", "page"]),
+            ("class", &[]),
+            ("page", &["mutated", "encoding", "interpreters", "class"]),
+            ("cli", &["mutated", "encoding", "class", "page"]),
         ],
     ),
 ];
+
+/// The folders of `src/page`. Each may use only those before it.
+const PAGE_LAYERS: [&str; 6] = ["base", "widgets", "player", "questions", "sections", "shell"];
 
 const BROWSER: [&str; 5] = ["web_sys", "js_sys", "gloo", "yew", "wasm_bindgen"];
 
@@ -132,6 +136,58 @@ fn forbidden_layer(layers: &[Layer], module: &str, source: &str) -> Option<&'sta
     used.find(|other| other != own && !may.contains(other))
 }
 
+/// Returns a source without its comments, its strings and its block of tests.
+fn plain_code(source: &str) -> String {
+    let (mut code, mut rest) = (String::new(), source);
+    while let Some(first) = rest.chars().next() {
+        let after = |start: usize, end: &str| rest[start..].split_once(end).unwrap_or_default().1;
+        rest = match first {
+            '/' if rest.starts_with("//") => after(2, "\n"),
+            'r' if rest.starts_with("r#\"") => after(3, "\"#"),
+            '\'' if rest.starts_with("'\"'") => &rest[3..],
+            'm' if rest.starts_with("mod tests {") => after(0, "\n}"),
+            '"' => {
+                let mut is_escaped = false;
+                let is_end = |c| {
+                    let is_end = c == '"' && !is_escaped;
+                    is_escaped = c == '\\' && !is_escaped;
+                    is_end
+                };
+                rest[1..].split_once(is_end).expect("a closed string").1
+            }
+            _ => {
+                code.push(first);
+                &rest[first.len_utf8()..]
+            }
+        };
+    }
+    code
+}
+
+/// Lists what a file of `src/page`, such as `player/cx.rs`, has against the page's layers.
+fn page_violations(file: &str, source: &str) -> Vec<String> {
+    let (code, own) = (plain_code(source), file.split('/').next().unwrap_or_default());
+    let rank = |name: &str| PAGE_LAYERS.iter().position(|layer| *layer == name);
+    assert!(rank(own).is_some(), "say in this test what `{own}` may use");
+    let to_page = "super::".repeat(file.trim_end_matches("/mod.rs").split('/').count());
+    let paths = own_paths(&code.replace(&to_page, "crate::page::"));
+    // What `page` itself exports may come from any layer.
+    let is_below = |name: &String| rank(name).is_some_and(|used| Some(used) <= rank(own));
+    let upward = paths.iter().filter(|path| path[0] == "page" && !path.get(1).is_none_or(is_below));
+    let mut found: Vec<_> = upward.map(|path| path.join("::")).collect();
+    let mut words = code.split(|c: char| !c.is_alphanumeric() && c != '_');
+    if own != "shell" && words.any(|word| word == "State") {
+        found.push("State".to_owned());
+    }
+    // Through such a method, the player could call a higher layer without an import.
+    for implemented in code.split("impl ").filter_map(|text| names(text).0.pop()) {
+        if own != "player" && ["Player", "PageCx"].contains(&implemented) {
+            found.push(format!("impl {implemented}"));
+        }
+    }
+    found
+}
+
 #[test]
 fn imports_run_one_way() {
     for (folder, layers) in LAYERS {
@@ -143,6 +199,28 @@ fn imports_run_one_way() {
     let engine = LAYERS.iter().find(|(folder, _)| folder.contains("engine")).expect("its layers").1;
     assert_eq!(forbidden_layer(engine, "replay", "use crate::{Script, fix};"), Some("fix"));
     assert_eq!(forbidden_layer(engine, "catalog", "use crate::Timeline;"), Some(CORE));
+}
+
+#[test]
+fn the_page_keeps_its_layers_and_only_the_shell_knows_its_state() {
+    let mut found = Vec::new();
+    for file in sources(&path("src/page")) {
+        let name = file.strip_prefix(path("src/page")).expect("a file in it").to_string_lossy();
+        if name != "mod.rs" && !name.contains("tests") && !name.contains("testing") {
+            found.extend(
+                page_violations(&name, &read(&file)).iter().map(|what| format!("{name}: {what}")),
+            );
+        }
+    }
+    assert_eq!(found, Vec::<String>::new());
+    let wrong =
+        "use crate::page::{base, shell}; use super::sections; impl Player { fn f(_: State) {} }";
+    assert_eq!(
+        page_violations("questions/mod.rs", wrong),
+        ["page::shell", "page::sections", "State", "impl Player"]
+    );
+    let right = "use super::sections; f(\"State\"); // State\nmod tests {\n    State\n}";
+    assert_eq!(page_violations("questions/row.rs", right), Vec::<String>::new());
 }
 
 #[test]

@@ -65,7 +65,7 @@ const MAY_NAME_PROTOCOLS: [&str; 7] = [
     "find/subjects.rs",
     "playground/choice.rs",
     "playground/view/featured.rs",
-    "shell/opening.rs",
+    "player/opening.rs",
 ];
 
 #[test]

@@ -5,7 +5,7 @@ use faultline_engine::words::Lang;
 use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
-use super::sheet::{Place, Sheet};
+use super::sheet::{Sheet, StepRef};
 use crate::json;
 
 /// A command that starts a job or controls the current job.
@@ -113,7 +113,7 @@ impl Ask {
 pub struct Report {
     pub number: u32,
     /// The run and step that the page should open immediately.
-    pub visit: Option<Place>,
+    pub visit: Option<StepRef>,
     /// The fewest faults that win a challenge.
     pub par: Option<u32>,
     pub sheet: Sheet,
@@ -165,9 +165,9 @@ mod tests {
 
     #[test]
     fn what_is_answered_arrives() {
-        let place = Place { run: 1, step: 30 };
+        let opens = StepRef { run: 1, step: 30 };
         let sheet = crate::specimen::everything();
-        let answer = Report { number: 4, visit: Some(place), par: Some(1), sheet, is_done: true };
+        let answer = Report { number: 4, visit: Some(opens), par: Some(1), sheet, is_done: true };
         let text = answer.write();
         assert_eq!(Report::read(&text), Some(answer));
         for cut in (0..text.len()).filter(|at| text.is_char_boundary(*at)) {

@@ -11,7 +11,7 @@ use faultline_engine::words::{Lang, Text, experiment as say};
 
 use super::ask::Command;
 use super::runner::{Job, Working};
-use super::sheet::{Block, Button, File, Item, Place, Sheet, Tone};
+use super::sheet::{Block, Button, File, Item, Sheet, StepRef, Tone};
 
 pub const TITLE: Text = Text::new("Measured curves", "实测曲线");
 
@@ -113,18 +113,18 @@ impl Measuring {
     /// Describes each curve, with a link to an example run. Adds the scripts of these runs to `runs`.
     fn curves(&self, lang: Lang, runs: &mut Vec<String>) -> Block {
         let experiment = self.measured.experiment;
-        let mut place = |nth: usize| {
+        let mut opens = |nth: usize| {
             let (x, seed) = self.examples[nth].unwrap_or((*experiment.points.last()?, 1));
             let run = experiment.run(&experiment.curves[nth], x, seed)?.timeline;
             runs.push(Script::of(&run, "").to_string());
             let breaks = run.index().breaks().iter().map(|(_, step)| *step).min();
-            Some(Place { run: runs.len() as u32, step: breaks.unwrap_or(run.len() as u32) })
+            Some(StepRef { run: runs.len() as u32, step: breaks.unwrap_or(run.len() as u32) })
         };
         let semicolon = Text::new("; ", "；").say(lang);
         let item = |(nth, course): (usize, say::Course)| Item {
             text: course.curve,
             note: [course.goes].into_iter().chain(course.fit).collect::<Vec<_>>().join(semicolon),
-            place: place(nth),
+            opens: opens(nth),
             ..Item::default()
         };
         Block::List(say::courses(lang, &self.measured).into_iter().enumerate().map(item).collect())

@@ -9,7 +9,7 @@ use faultline_protocols::wallet::{self, ENGINE, ISOLATION};
 
 use super::ask::Command;
 use super::runner::{Job, Working};
-use super::sheet::{Block, Button, Item, Line, Place, Sheet, Tone};
+use super::sheet::{Block, Button, Item, Line, Sheet, StepRef, Tone};
 
 const GLOSS: Text =
     Text::new("Select a cell to watch its shortest run.", "点开任意一格，可以看到最短的那次运行。");
@@ -81,8 +81,8 @@ impl Grid {
             return Item { text: "…".into(), tone: Tone::Quiet, ..Item::default() };
         };
         let cell = &self.cells[at];
-        let place = Some(Place { run: self.asked + at as u32, step: *step });
-        Item { text: say::cell(lang, cell), tone: tone(cell), place, ..Item::default() }
+        let opens = Some(StepRef { run: self.asked + at as u32, step: *step });
+        Item { text: say::cell(lang, cell), tone: tone(cell), opens, ..Item::default() }
     }
 }
 

@@ -10,7 +10,7 @@ use faultline_protocols::ledger::Cents;
 use super::occupancy;
 use super::operations::{Operation, by_object, operations};
 use super::runner::{Job, Working};
-use super::sheet::{Bar, Block, Item, Lane, Place, Sheet, Tone};
+use super::sheet::{Bar, Block, Item, Lane, Sheet, StepRef, Tone};
 use super::verdict::{judge, opening};
 
 const LOCAL: Text = Text::new(
@@ -96,7 +96,7 @@ impl History {
             at: number.to_string(),
             text: self.sentence(lang, one),
             tone,
-            place: Some(Place { run: 0, step }),
+            opens: Some(StepRef { run: 0, step }),
             ..Item::default()
         }
     }

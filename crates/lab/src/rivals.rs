@@ -211,7 +211,7 @@ impl RivalsAsk {
 }
 
 /// The outcome of the `nth` run of a request.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct RivalReport {
     topic: Topic,
     pub number: u32,

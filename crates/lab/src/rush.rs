@@ -25,7 +25,7 @@ impl RushAsk {
 }
 
 /// The dots computed since the last report.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct RushReport {
     topic: Topic,
     pub number: u32,

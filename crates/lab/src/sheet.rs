@@ -8,19 +8,19 @@ use super::ask::Command;
 
 /// A step of a run. The request's runs are numbered first, then the sheet's runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Place {
+pub struct StepRef {
     pub run: u32,
     pub step: u32,
 }
 
-impl Place {
-    pub fn parse(text: &str) -> Option<Place> {
+impl StepRef {
+    pub fn parse(text: &str) -> Option<StepRef> {
         let (run, step) = text.split_once('.')?;
-        Some(Place { run: run.parse().ok()?, step: step.parse().ok()? })
+        Some(StepRef { run: run.parse().ok()?, step: step.parse().ok()? })
     }
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for StepRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}", self.run, self.step)
     }
@@ -58,7 +58,7 @@ pub struct Item {
     pub note: String,
     pub tone: Tone,
     /// The run and step that a click opens.
-    pub place: Option<Place>,
+    pub opens: Option<StepRef>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,19 +3,19 @@
 use crate::Command;
 use crate::sheet::*;
 
-fn item_of(place: Option<Place>) -> Item {
-    Item { text: "once".into(), tone: Tone::Good, place, ..Item::default() }
+fn item_of(opens: Option<StepRef>) -> Item {
+    Item { text: "once".into(), tone: Tone::Good, opens, ..Item::default() }
 }
 
 /// Makes a sheet with every kind of block.
 pub fn everything() -> Sheet {
-    let place = Some(Place { run: 0, step: 12 });
+    let opens = Some(StepRef { run: 0, step: 12 });
     let item = Item {
         at: "1".into(),
         text: "它收到“OK”。\n".into(),
         note: "!".into(),
         tone: Tone::Bad,
-        place,
+        opens,
     };
     let bar = Bar { from: 1, item: item.clone(), ..Bar::default() };
     let ended = Bar { to: Some(3), ..bar.clone() };
@@ -39,7 +39,7 @@ pub fn everything() -> Sheet {
         .with(Block::List(vec![item]))
         .with(Block::Table(
             vec!["一".into()],
-            vec![Line { head: Item::default(), cells: vec![item_of(place)] }],
+            vec![Line { head: Item::default(), cells: vec![item_of(opens)] }],
         ))
         .with(Block::Bars(4, vec![Lane { name: "worker-a".into(), bars: vec![bar, ended] }]))
         .asking([field("k", Kind::Number(3)), field("crash", Kind::Check), field("with", choice)])

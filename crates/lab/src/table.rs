@@ -9,7 +9,7 @@ use faultline_protocols::trial::Trial;
 
 use crate::footnotes::Footnotes;
 use crate::runner::{Job, Working};
-use crate::sheet::{Block, Item, Line, Place, Sheet, Tone};
+use crate::sheet::{Block, Item, Line, Sheet, StepRef, Tone};
 
 const NO_HARM: Text = Text::new("no harm", "没有损失");
 const HARM: Text = Text::new("harm", "造成损失");
@@ -77,9 +77,9 @@ impl GlyphTable {
             // The glyph already says that a run is stuck.
             let words = note.trim_start_matches(labelled(lang, STUCK.say(lang), "").as_str());
             let text = if is_usual { String::new() } else { words.to_owned() };
-            let place = Some(Place { run: runs.len() as u32, step: ending.step as u32 });
+            let opens = Some(StepRef { run: runs.len() as u32, step: ending.step as u32 });
             runs.push(script(candidate, trial, ending));
-            let item = Item { text, note, place, ..legend(lang, Some(ending.fate)) };
+            let item = Item { text, note, opens, ..legend(lang, Some(ending.fate)) };
             footnotes.star(item, candidate.assumptions())
         };
         Line { head, cells: arena.trials.all.iter().zip(&row.endings).map(cell).collect() }

@@ -165,7 +165,7 @@ impl TracksAsk {
 }
 
 /// One finished track.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct TrackReport {
     topic: Topic,
     pub number: u32,

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::room::MOST_PHONES;
-use crate::page::places::teach::class::{Phase, Shown};
-use crate::page::places::teach::results::Tally;
+use crate::class::results::Tally;
+use crate::class::screen::{Phase, Shown};
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Ballot {

@@ -22,7 +22,7 @@ use super::ClassOptions;
 use super::exercise::{self, Queue};
 use super::room::Room;
 use super::store::{Saved, Store};
-use crate::page::places::teach::class::{ClassReport, Shown, site_at};
+use crate::class::screen::{ClassReport, Shown, site_at};
 
 /// The longest time that a poll waits for an update. Proxies close longer requests.
 const LONGEST_WAIT: Duration = Duration::from_secs(20);

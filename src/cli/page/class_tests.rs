@@ -13,19 +13,22 @@ use serde_json::{Value, json};
 
 use super::room::Room;
 use super::store::Saved;
+use crate::class::exercise::Work;
+use crate::class::lead::SlidePosition;
+use crate::class::results::{cohorts, csv};
+use crate::class::screen::{ClassReport, Phase, Shown};
 use crate::page::app::{App, AppProps};
-use crate::page::places::teach::TeachMessage;
-use crate::page::places::teach::class::{ClassReport, Phase, Shown};
-use crate::page::places::teach::exercise::Work;
-use crate::page::places::teach::results::{cohorts, csv};
-use crate::page::places::teach::turning::SlidePosition;
+use crate::page::base::choices::DisplayMode;
+use crate::page::base::message::{AnyMessage, PageMessage};
 use crate::page::saved::{restore, save};
-use crate::page::state::message::Message;
-use crate::page::state::{Act, DisplayMode, State};
-use crate::page::written;
+use crate::page::sections::lesson::LessonMessage;
+use crate::page::sections::lesson::classroom::ClassMessage;
+use crate::page::sections::teach::TeachMessage;
+use crate::page::shell::state::State;
+use crate::page::widgets::written;
 
-const ON: Act = Act::Clicker { onward: true };
-const BACK: Act = Act::Clicker { onward: false };
+const ON: LessonMessage = LessonMessage::Clicker { onward: true };
+const BACK: LessonMessage = LessonMessage::Clicker { onward: false };
 const QUESTION: &str = "double-spend/what-stops-it";
 
 /// A browser that has opened the trainer's link.
@@ -37,12 +40,13 @@ struct Browser {
 
 impl Browser {
     fn open(session: Option<&str>) -> Browser {
-        let fresh = State { guise: DisplayMode::Presented, ..State::new(Lang::En, true) };
+        let mut fresh = State::new(Lang::En, true);
+        fresh.cx.window.mode = DisplayMode::Presented;
         let mut page = match session {
             Some(session) => restore(session, fresh).unwrap(),
             None => fresh,
         };
-        page.teach.today = "2027-01-04".into();
+        page.cx.window.today = "2027-01-04".into();
         Browser { page, unsent: Vec::new(), last_shown: None }
     }
 
@@ -54,18 +58,23 @@ impl Browser {
 
     /// Returns the lines of "Save as CSV".
     fn results(&self) -> BTreeSet<String> {
-        let results = &self.page.teach.results;
+        let results = &self.page.cx.progress.results;
         csv(results, &cohorts(results), Lang::En).lines().skip(1).map(str::to_owned).collect()
     }
 
     /// Describes the slide. Only the browser that plays an exercise's solution shows it, so it is left out.
     fn slide(&self) -> String {
-        let page = self.page.without_solution().unwrap_or_else(|| self.page.clone());
-        let fix = page.shared_fix_slide();
+        let (screen, cx) = (self.page.run_screen(), &self.page.cx);
+        let screen = screen.without_solution(cx).unwrap_or_else(|| screen.clone());
+        let slide = (screen.slide_position(), screen.slide(cx), screen.phase(cx));
         format!(
             "{:?}",
-            (page.route(), page.slide_position, page.slide(), page.phase(), page.goal_slide(), fix)
+            (self.page.route(), slide, screen.goal_slide(cx), screen.shared_fix_slide(cx))
         )
+    }
+
+    fn phase(&self) -> Option<Phase> {
+        self.page.run_screen().phase(&self.page.cx)
     }
 }
 
@@ -88,7 +97,7 @@ impl Classroom {
 
     fn present(&mut self) {
         let plan = Plan { lessons: BUILT_IN[0].1.into(), ..Plan::default() };
-        self.send(0, Message::Teach(TeachMessage::Present(plan)));
+        self.send(0, TeachMessage::Present(plan));
         self.exchange_all();
     }
 
@@ -108,12 +117,12 @@ impl Classroom {
     }
 
     /// Lets a browser handle a message. The server does not know of it yet.
-    fn send(&mut self, at: usize, message: Message) {
+    fn send(&mut self, at: usize, message: impl Into<AnyMessage>) {
         self.now += Duration::from_millis(10);
         let Browser { page, unsent, last_shown } = &mut self.browsers[at];
-        page.playback.now_ms = self.now.as_millis() as f64;
-        page.update(message);
-        let shown = page.shown();
+        page.cx.window.now_ms = self.now.as_millis() as f64;
+        page.send(message);
+        let shown = page.run_screen().shown(&page.cx);
         if let Some(shown) = shown.as_ref().filter(|_| shown != *last_shown) {
             unsent.retain(|earlier| earlier.is_needed_before(shown));
             unsent.push(shown.clone());
@@ -127,7 +136,7 @@ impl Classroom {
             self.room.show(json::read(&json::write(&shown)).unwrap());
         }
         let report = ClassReport { server: self.server.clone(), ..self.room.report(self.now) };
-        self.send(at, Message::Act(Act::Class(json::write(&report))));
+        self.send(at, ClassMessage::Report(json::write(&report)));
     }
 
     fn exchange_all(&mut self) {
@@ -136,12 +145,12 @@ impl Classroom {
         }
     }
 
-    fn act(&mut self, at: usize, act: Act) {
-        self.send(at, Message::Act(act));
+    fn act(&mut self, at: usize, message: impl Into<AnyMessage>) {
+        self.send(at, message);
         self.exchange_all();
     }
 
-    fn press_until(&mut self, press: Act, is_there: impl Fn(&Value) -> bool) {
+    fn press_until(&mut self, press: LessonMessage, is_there: impl Fn(&Value) -> bool) {
         for _ in 0..100 {
             if is_there(&self.phone("watcher")) {
                 return;
@@ -188,7 +197,7 @@ fn is_open(question: &str) -> impl Fn(&Value) -> bool {
 #[test]
 fn going_back_from_fix_it_keeps_the_vote_of_a_phone_that_has_left() {
     let mut class = Classroom::presenting();
-    class.act(0, Act::Follow("teach/double-spend/fix".into()));
+    class.act(0, PageMessage::Follow("teach/double-spend/fix".into()));
     assert!(class.tap("stays", 0) && class.tap("leaves", 1));
     class.let_phones_sleep();
     class.assert_shows(0, "Votes: 2.");
@@ -216,7 +225,7 @@ fn an_answered_question_keeps_its_votes_and_takes_new_ones_only_when_it_is_asked
     assert!(!class.tap("a", 1) && !class.tap("c", 1));
     assert_eq!(class.phone("a")["counts"], json!([1, 1, 0]));
 
-    class.act(0, Act::AskAgain);
+    class.act(0, ClassMessage::AskAgain);
     class.assert_shows(0, "Votes: 0.");
     assert_eq!((&class.browsers[0].results(), &class.phone("a")["mine"]), (&results, &Value::Null));
     assert!(class.tap("a", 1));
@@ -238,7 +247,7 @@ fn a_question_that_was_skipped_or_had_another_class_is_open() {
     class.press_until(ON, is_open(QUESTION));
     assert!(class.tap("b", 1));
     class.assert_shows(0, "Votes: 1.");
-    assert_eq!(cohorts(&class.browsers[0].page.teach.results).len(), 2);
+    assert_eq!(cohorts(&class.browsers[0].page.cx.progress.results).len(), 2);
 }
 
 #[test]
@@ -246,8 +255,8 @@ fn a_second_browser_joins_the_class_at_its_exercise_and_the_first_follows_it() {
     let mut class = Classroom::presenting();
     class.press_until(ON, is_open(QUESTION));
     class.tap("a", 1);
-    class.act(0, Act::Vote { choice: 0, count: 4 });
-    class.send(0, Message::Teach(TeachMessage::Jump((0, SlidePosition::After(0)))));
+    class.act(0, ClassMessage::Vote { choice: 0, count: 4 });
+    class.send(0, ClassMessage::Jump((0, SlidePosition::After(0))));
     class.exchange_all();
     assert!(class.begin_exercise("a").is_some() && class.begin_exercise("b").is_some());
     let on_phone = class.phone("a");
@@ -278,7 +287,7 @@ fn two_browsers_that_take_turns_show_the_slides_of_a_single_one() {
             class.exchange_all();
         }
         let is_at_exercise = alone.phone("a")["drill"]["open"] == true
-            && alone.browsers[0].page.slide_position != SlidePosition::Lesson;
+            && alone.browsers[0].page.run_screen().slide_position() != SlidePosition::Lesson;
         let at = if is_at_exercise { 0 } else { nth % 2 };
         alone.act(0, press.clone());
         class.act(at, press);
@@ -310,13 +319,13 @@ fn a_released_class_goes_on_with_its_results_and_its_answered_questions_stay_clo
     room.migrate();
     let mut class = Classroom { server: id, room, browsers: Vec::new(), now: Duration::ZERO };
     class.open_browser(Some(&released("class-trainer.session").unwrap()));
-    class.act(0, Act::Follow("teach/double-spend/fix".into()));
+    class.act(0, PageMessage::Follow("teach/double-spend/fix".into()));
     class.act(0, BACK);
     class.act(0, ON);
     class.assert_shows(0, "Votes: 2.");
     assert!(!class.tap("latecomer", 2));
 
-    let results = &class.browsers[0].page.teach.results;
+    let results = &class.browsers[0].page.cx.progress.results;
     let file = released("faultline-results.csv").unwrap();
     assert_eq!(csv(results, &cohorts(results), Lang::En), file);
 }
@@ -351,7 +360,7 @@ impl Expected {
     fn check(&self, class: &mut Classroom, seed: u64) {
         class.exchange_all();
         for browser in &class.browsers {
-            let rows = browser.page.teach.results.iter();
+            let rows = browser.page.cx.progress.results.iter();
             let counts = rows.filter(|row| !row.question.ends_with("#effort")).flat_map(|row| {
                 let votes = row.votes.iter().enumerate().filter(|(_, count)| **count > 0);
                 votes.map(|(choice, count)| ((row.ballot_id(), choice), *count))
@@ -376,8 +385,8 @@ fn no_count_is_lost_to_slides_sleeping_phones_restarts_or_a_second_trainer() {
             let (choice, seen) = (rng.random_range(0..2), class.phone(&device));
             let question = seen["question"].as_str().unwrap().to_owned();
             match rng.random_range(0..42) {
-                0..=10 => class.send(at, Message::Act(ON)),
-                11..=15 => class.send(at, Message::Act(BACK)),
+                0..=10 => class.send(at, ON),
+                11..=15 => class.send(at, BACK),
                 16..=21 => class.exchange(at),
                 22..=29 => {
                     if class.tap(&device, choice) {
@@ -393,14 +402,14 @@ fn no_count_is_lost_to_slides_sleeping_phones_restarts_or_a_second_trainer() {
                 32 => class.reload(at),
                 33 if class.browsers.len() < 3 => class.open_browser(None),
                 33 => drop(class.browsers.remove(at)),
-                34 if class.browsers[at].page.phase() == Some(Phase::Open) => {
-                    class.send(at, Message::Act(Act::AskAgain));
+                34 if class.browsers[at].phase() == Some(Phase::Open) => {
+                    class.send(at, ClassMessage::AskAgain);
                 }
                 35 | 36 => {
                     class.exchange_all();
-                    if class.browsers[at].page.phase() == Some(Phase::Open) {
+                    if class.browsers[at].phase() == Some(Phase::Open) {
                         let count = rng.random_range(1..9);
-                        class.act(at, Act::Vote { choice, count });
+                        class.act(at, ClassMessage::Vote { choice, count });
                         let question = class.phone(&device)["question"].as_str().unwrap().into();
                         expected.hands.entry(question).or_default().insert(choice, count);
                     }
@@ -408,7 +417,7 @@ fn no_count_is_lost_to_slides_sleeping_phones_restarts_or_a_second_trainer() {
                 37 | 38 => {
                     let slide = SlidePosition::past(choice);
                     let item = (rng.random_range(0..2), slide);
-                    class.send(at, Message::Teach(TeachMessage::Jump(item)));
+                    class.send(at, ClassMessage::Jump(item));
                 }
                 _ => expected.check(&mut class, seed),
             }

@@ -30,7 +30,7 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 
-use crate::page::state::choices::DisplayMode;
+use crate::page::base::choices::DisplayMode;
 use class::ClassServer;
 use networks::Networks;
 use site::Site;

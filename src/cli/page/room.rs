@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::ballot::Ballot;
 use super::exercise::{DeviceProgress, Gradebook};
-use crate::page::places::teach::class::{Bilingual, ClassReport, Phase, Shown, VoteCounts};
+use crate::class::screen::{Bilingual, ClassReport, Phase, Shown, VoteCounts};
 
 /// The maximum number of phones. It exceeds any real class, and limits a client that invents device ids.
 pub(super) const MOST_PHONES: usize = 500;
@@ -248,7 +248,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::page::places::teach::results::{Hands, Tally};
+    use crate::class::results::{Hands, Tally};
 
     const NOW: Duration = Duration::ZERO;
 

@@ -13,11 +13,11 @@ use faultline_engine::words::{Lang, Text, say};
 use faultline_lab::weak_spots::{MapRow, SpotMap, SpotPainter, SpotWindow, words};
 use faultline_lessons::mistakes::spot_plan;
 
-use self::report::SpotsReport;
 use super::real_python::PythonOption;
 use super::source::{self, Changes, Source};
 use super::{Outcome, interrupt, language, write_json};
-use crate::page::places::playground;
+use crate::cli::weak_spots::report::SpotsReport;
+use crate::page::base::route::find_protocol;
 use crate::page::player::picture;
 
 pub(super) const EXIT_CODES: &str = "\
@@ -132,7 +132,7 @@ impl WeakSpotsArgs {
 
     /// Plays the script, or the run with which the Playground opens the protocol.
     fn run(&self) -> Result<(Timeline, Option<FixableScript>), String> {
-        if let Some(entry) = playground::find(&self.subject) {
+        if let Some(entry) = find_protocol(&self.subject) {
             // The run has only begun, so its later requests need no warning.
             let (script, _) = Source::of_opening(entry).with(&self.changes)?;
             return Ok((source::play_quietly(&script)?, None));

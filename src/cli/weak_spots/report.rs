@@ -8,7 +8,7 @@ use faultline_lab::weak_spots::{SpotMap, SpotWindow, words};
 use serde::Serialize;
 
 use super::Painted;
-use crate::page::places::playground;
+use crate::page::base::route::protocol_id;
 
 /// The output of `--json`.
 #[derive(Serialize)]
@@ -74,7 +74,7 @@ impl SpotsReport {
     pub(super) fn of(maps: &[Painted], lang: Lang) -> SpotsReport {
         let (plan, _) = &maps[0];
         SpotsReport {
-            protocol: playground::id(plan.baseline.run.setup().entry),
+            protocol: protocol_id(plan.baseline.run.setup().entry),
             without_any_fault: words::faultless(lang, plan),
             maps: maps.iter().map(|painted| MapReport::of(painted, lang)).collect(),
         }
@@ -133,7 +133,7 @@ impl FixReport {
             let hurting =
                 map.exposure(plan, nth + 1).filter(|exposure| exposure.worst.outcome.hurts());
             let (protocol, width_us) = (
-                playground::id(plan.fixes[nth].setup.entry),
+                protocol_id(plan.fixes[nth].setup.entry),
                 hurting.map(|exposure| exposure.width.as_us()),
             );
             Some(FixReport {

@@ -1,8 +1,6 @@
 //! A challenge: you control the network and try to break a law, with as few faults as possible. The
 //! laboratory finds out how few are needed. Or the reverse: the faults are given, and you cure what they break.
 
-use std::sync::Arc;
-
 use faultline_engine::script::judge;
 use faultline_engine::{By, Instruction, Timeline};
 use faultline_kernel::Action;
@@ -12,18 +10,17 @@ use faultline_protocols::ledger::{Law, Verdict};
 use super::run::Run;
 
 #[derive(Clone, PartialEq)]
-pub struct Challenge {
+pub(crate) struct Challenge {
     /// The lesson whose protocol and settings are used.
     pub lesson: &'static str,
     /// The law to break.
     pub law: Law,
-    pub run: Run,
     /// The fewest faults that win, once known.
     pub par: Option<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Standing {
+pub(crate) struct Standing {
     /// Faults up to the current step.
     pub faults: u32,
     /// The step that broke the law, if the run has reached it.
@@ -32,22 +29,18 @@ pub struct Standing {
 
 impl Challenge {
     /// Starts the lesson's challenge before the first step, without the script's faults.
-    pub fn begin(lesson: &Lesson) -> Option<Challenge> {
+    pub(crate) fn begin(lesson: &Lesson) -> Option<Run> {
         let (law, script) = (lesson.script.task.challenge?, &lesson.script);
         let asks =
             |instruction: &Instruction| matches!(instruction, Instruction::Do(Action::Command(_)));
         let rules = script.rules.iter().filter(|rule| asks(&rule.instruction)).cloned().collect();
-        let run = Run::new(Timeline::new(script.setup.clone(), rules));
-        Some(Challenge { lesson: lesson.id, law, run, par: None })
-    }
-
-    pub fn lesson(&self) -> Option<&'static Arc<Lesson>> {
-        faultline_lessons::find(self.lesson)
+        let mut run = Run::new(Timeline::new(script.setup.clone(), rules));
+        run.challenge = Some(Challenge { lesson: lesson.id, law, par: None });
+        Some(run)
     }
 
     /// Returns the score at the run's current step.
-    pub fn standing(&self) -> Standing {
-        let run = self.run.look();
+    pub(crate) fn standing(&self, run: &Timeline) -> Standing {
         let here = run.position();
         let log = run.branch().log().iter().take(here);
         let by_hand = log.filter(|entry| matches!(entry.by, By::Hand { .. }));
@@ -84,32 +77,36 @@ mod tests {
 
     use super::*;
 
+    fn standing(run: &Run) -> Standing {
+        run.challenge.as_ref().unwrap().standing(&run.look())
+    }
+
     #[test]
     fn the_ordinary_course_of_things_wins_nothing() {
         for lesson in LESSONS.iter().filter(|lesson| lesson.script.task.challenge.is_some()) {
-            let mut challenge = Challenge::begin(lesson).unwrap();
-            challenge.run.change(|run| run.play(Until::Quiet)).unwrap();
-            assert_eq!(challenge.standing(), Standing { faults: 0, won: None }, "{}", lesson.id);
+            let mut run = Challenge::begin(lesson).unwrap();
+            run.change(|run| run.play(Until::Quiet)).unwrap();
+            assert_eq!(standing(&run), Standing { faults: 0, won: None }, "{}", lesson.id);
         }
     }
 
     #[test]
     fn making_a_wire_fast_again_costs_nothing() {
-        let mut challenge =
+        let mut run =
             Challenge::begin(faultline_lessons::find("the-lock-that-expired").unwrap()).unwrap();
         for by in [Span::s(40), Span::ZERO] {
             let change = Instruction::Do(Slow { from: NodeId(1), to: NodeId(3), by }.action());
-            challenge.run.change(|run| run.give(Span::ZERO, &change, None)).unwrap();
-            assert_eq!(challenge.standing().faults, 1);
+            run.change(|run| run.give(Span::ZERO, &change, None)).unwrap();
+            assert_eq!(standing(&run).faults, 1);
         }
     }
 
     #[test]
     fn one_pause_wins_and_its_end_costs_nothing() {
-        let mut challenge =
+        let mut run =
             Challenge::begin(faultline_lessons::find("the-lock-that-expired").unwrap()).unwrap();
         let worker = NodeId(1);
-        challenge.run.change(|run| {
+        run.change(|run| {
             run.play(Until::Steps(4)).unwrap();
             let pause = Instruction::Do(Action::Pause(worker));
             run.give(Span::ZERO, &pause, None).unwrap();
@@ -117,10 +114,10 @@ mod tests {
             run.give(Span::ZERO, &Instruction::Do(Action::Resume(worker)), None).unwrap();
             run.play(Until::Quiet).unwrap();
         });
-        let won = challenge.standing();
+        let won = standing(&run);
         assert_eq!(won.faults, 1);
         assert!(won.won.is_some());
-        challenge.run.change(|run| run.seek(4));
-        assert_eq!(challenge.standing(), Standing { faults: 0, won: None });
+        run.change(|run| run.seek(4));
+        assert_eq!(standing(&run), Standing { faults: 0, won: None });
     }
 }

@@ -7,10 +7,10 @@ use faultline_engine::{Script, Timeline};
 use faultline_lessons::Outcome;
 use yew::prelude::*;
 
+use super::PlayerMessage;
+use super::free_play::moves::seek_result;
 use super::run::{self, Run};
-use crate::page::places::playground::acts::seek_result;
-use crate::page::state::{Act, OpenRun};
-use crate::page::widgets::context::{use_act, use_lang};
+use crate::page::widgets::context::{sender, use_lang};
 
 const WITH_CURE: Text = Text::new("With the cure ({}): {}", "修复后（{}）：{}");
 const OPEN: Text = Text::new("Open the cured run", "打开修复后的运行");
@@ -50,11 +50,11 @@ impl CuredRun {
         })
     }
 
-    fn open(&self) -> Act {
+    fn open(&self) -> PlayerMessage {
         let mut run = Run::new(self.timeline.clone());
         run.change(seek_result);
         run.lacks_a_fault = self.lacks_a_fault;
-        Act::Open(OpenRun(run))
+        PlayerMessage::Open(Box::new(run))
     }
 }
 
@@ -79,10 +79,10 @@ struct CuredRunsProps {
 
 #[component]
 fn CuredRuns(CuredRunsProps { script }: &CuredRunsProps) -> Html {
-    let (lang, act) = (use_lang(), use_act());
+    let lang = use_lang();
     let note = |cured: CuredRun| {
         let summary = cured.summary.clone();
-        let onclick = act.reform(move |_: MouseEvent| cured.open());
+        let onclick = sender(move |_: MouseEvent| cured.open());
         html! { <p class="run-note" role="note">{ summary }{ " · " }<button type="button" class="link" {onclick}>{ OPEN.say(lang) }</button></p> }
     };
     CuredRun::all(lang, script).into_iter().map(note).collect()

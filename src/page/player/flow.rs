@@ -54,7 +54,7 @@ pub(crate) struct Leg {
 
 /// A slowdown of playback while the user chooses a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Hold {
+pub enum Hold {
     /// The mouse is near an envelope.
     Near,
     Slow,

@@ -14,11 +14,14 @@ use faultline_lessons::LessonState;
 use faultline_lessons::drafts::FirstDraft;
 use faultline_pictures::key_moments::KeyMoment;
 
-use super::hand::late_fault::MovedFault;
+use super::challenge::Challenge;
+use super::drag::late_fault::MovedFault;
+use super::free_play::Guide;
+use super::free_play::tasks::{self, Task};
 use super::origin::Origin;
-use crate::page::places::playground::{self, Guide, Task};
-use crate::page::shell::place::Place;
-use crate::page::shell::saved::{SavedTimeline, restore_timeline, save_timeline};
+use super::saved_timeline::{SavedTimeline, restore_timeline, save_timeline};
+use crate::page::base::route::{Route, protocol_id};
+use crate::page::base::section::Section;
 
 /// "To the end" stops after this many steps, in case the run never ends.
 pub(crate) const MOST_STEPS_AT_ONCE: usize = 5_000;
@@ -40,9 +43,9 @@ pub struct Run {
     version: u64,
     /// The script that the run was opened from.
     pub(crate) origin: Option<Arc<Origin>>,
-    pub(crate) place: Place,
+    pub(crate) section: Section,
     pub(crate) guide: Guide,
-    /// The first draft that the run belongs to. The run's setup is that draft as it stands.
+    /// The first draft that the run belongs to. The run may have another setup than the draft, if it is only looked at.
     pub(crate) draft: Option<Rc<FirstDraft>>,
     /// The note on a fault that came after the run's end, and was moved back.
     pub(crate) moved_fault: Option<Rc<MovedFault>>,
@@ -50,6 +53,20 @@ pub struct Run {
     pub(crate) earlier: Vec<Rc<SavedTimeline>>,
     /// Whether the last change left out a fault that had no counterpart.
     pub(crate) lacks_a_fault: bool,
+    /// Whether the last change applied a fix, so that Undo takes it back.
+    pub(crate) has_new_fix: bool,
+    pub(crate) challenge: Option<Challenge>,
+    /// What has opened the run, until the user changes it.
+    pub(crate) opener: Option<Opener>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Opener {
+    /// A table's cell. Playback stops at this step, which shows the cell's outcome.
+    Cell(usize),
+    Search,
+    /// A presentation, as a solution or a variation. Such a run has no tray.
+    Projector,
 }
 
 impl PartialEq for Run {
@@ -77,14 +94,14 @@ impl Run {
     }
 
     fn of(source: TimelineOwner) -> Run {
-        let place = if matches!(source, TimelineOwner::Lesson(_)) {
-            Place::Learn
+        let section = if matches!(source, TimelineOwner::Lesson(_)) {
+            Section::Learn
         } else {
-            Place::Playground
+            Section::Playground
         };
         Run {
             source,
-            place,
+            section,
             version: 0,
             origin: None,
             guide: Guide::default(),
@@ -92,17 +109,38 @@ impl Run {
             moved_fault: None,
             earlier: Vec::new(),
             lacks_a_fault: false,
+            has_new_fix: false,
+            challenge: None,
+            opener: None,
+        }
+    }
+
+    /// Returns the route to the run, including the current part if it is a lesson.
+    pub(crate) fn route(&self) -> Route {
+        match self.lesson_state().filter(|lesson_state| !lesson_state.lesson().id.is_empty()) {
+            Some(lesson_state) => Route::Lesson {
+                section: self.section,
+                id: lesson_state.lesson().id.into(),
+                part: lesson_state.part_name(),
+            },
+            None if let Some(draft) = &self.draft => Route::Draft(draft.setup.entry),
+            None => Route::Run(self.section, self.look().setup().entry),
         }
     }
 
     pub(crate) fn tasks(&self) -> Vec<Task> {
-        playground::tasks(&self.look(), &self.guide)
+        tasks::tasks(&self.look(), &self.guide)
     }
 
     /// Saves the run as it is now, for Undo or the session.
     pub(crate) fn saved(&self) -> SavedTimeline {
-        let draft = self.draft.as_ref().map(|draft| playground::id(draft.setup.entry));
-        SavedTimeline { lacks_a_fault: self.lacks_a_fault, draft, ..self.survey(save_timeline) }
+        let draft = self.draft.as_ref().map(|draft| protocol_id(draft.setup.entry));
+        SavedTimeline {
+            lacks_a_fault: self.lacks_a_fault,
+            has_new_fix: self.has_new_fix,
+            draft,
+            ..self.survey(save_timeline)
+        }
     }
 
     /// Remembers the run as it was before a change, for [`Run::undone`].
@@ -111,6 +149,8 @@ impl Run {
             self.earlier.remove(0);
         }
         self.earlier.push(Rc::new(before));
+        self.has_new_fix = false;
+        self.opener.take_if(|opener| *opener != Opener::Projector);
     }
 
     /// Creates a run of `timeline` from which Undo returns to this run.
@@ -158,6 +198,7 @@ impl Run {
             origin: self.origin.clone(),
             guide: self.guide.clone(),
             lacks_a_fault: last.lacks_a_fault,
+            has_new_fix: last.has_new_fix,
             draft: last.draft(),
             ..Run::new(restore_timeline(last)?.0)
         })

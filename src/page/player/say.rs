@@ -8,7 +8,7 @@ use faultline_protocols::Arena;
 use faultline_protocols::ledger::{Books, Cents};
 
 use super::run::branch_name;
-use crate::page::state::notice::{Notice, Part, Unreadable};
+use crate::page::base::notice::{Notice, Part, Unreadable};
 
 /// The maximum number of successful payments that a headline lists separately. Above it, payments
 /// with the same outcome share a clause, so that the headline does not crowd the stage.
@@ -128,7 +128,7 @@ pub(crate) fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
         Notice::StorageCorrupt(why) => fill(STORAGE_CORRUPT.say(lang), &[&unreadable(lang, why)]),
         Notice::Link(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[LINK_BAD.say(lang), why]),
         Notice::Linked(why) => fill(Text::new("{} {}", "{}{}").say(lang), &[OPENED.say(lang), why]),
-        Notice::Plain(why) => why.clone(),
+        Notice::Plain(why) | Notice::Told(why) => why.clone(),
         Notice::Unread(files) => Vec::from_iter(files.iter().map(|file| file.say(lang))).join(" "),
         Notice::Unmet(all) => all.first().map(|one| narrate::unmet(lang, one)).unwrap_or_default(),
         Notice::Asking => ASKING.say(lang).to_owned(),
@@ -145,14 +145,14 @@ fn corrected(lang: Lang, run: usize, in_editor: bool) -> String {
         "The model was corrected since run {} was saved, so it plays only as far as its moves fit. Its whole script is {}.",
         "运行 {} 保存之后模型有过修正，因此只重放到仍然适用的那一步。完整脚本{}。",
     );
-    let place = match in_editor {
+    let location = match in_editor {
         true => Text::new("under Your code › Script", "见“你的代码 › 脚本”"),
         false => Text::new(
             "in the browser’s storage, under “faultline-unreadable”",
             "保存在浏览器存储的“faultline-unreadable”中",
         ),
     };
-    fill(CORRECTED.say(lang), &[(run + 1).to_string().as_str(), place.say(lang)])
+    fill(CORRECTED.say(lang), &[(run + 1).to_string().as_str(), location.say(lang)])
 }
 
 /// Makes the notice about the faults of `old` that a replay has left out, if there are any. It names them if it can.
@@ -309,15 +309,17 @@ fn unreadable(lang: Lang, why: &Unreadable) -> String {
 }
 
 pub(crate) fn line_and_column(lang: Lang, line: usize, column: usize) -> String {
-    let place = Text::new("Line {}, column {}", "第 {} 行第 {} 列");
-    fill(place.say(lang), &[line.to_string(), column.to_string()])
+    let location = Text::new("Line {}, column {}", "第 {} 行第 {} 列");
+    fill(location.say(lang), &[line.to_string(), column.to_string()])
 }
 
 /// Prefixes a message with its line and column.
 pub(crate) fn placed(lang: Lang, (line, column): (u32, u32), what: &str) -> String {
-    let place = line_and_column(lang, line as usize, column as usize);
-    labelled(lang, &place, what)
+    let location = line_and_column(lang, line as usize, column as usize);
+    labelled(lang, &location, what)
 }
+
+pub(crate) const FIRST_DRAFT: Text = Text::new("First draft", "初稿");
 
 #[cfg(test)]
 mod tests {

@@ -12,7 +12,7 @@ use faultline_kernel::Action;
 use faultline_lessons::{Lesson, Side};
 
 use super::run::Run;
-use crate::page::shell::place::{Editor, Place};
+use crate::page::base::section::{Editor, Section};
 
 /// The maximum number of steps that the editor plays per run after a keystroke: about 50 ms in a browser.
 const MOST_STEPS_WHILE_TYPING: usize = 1_000;
@@ -53,7 +53,7 @@ impl Run {
                 let is_changed = script.setup != *run.setup();
                 (&script.rules[..], is_changed.then(|| origin.aftermath().to_vec()))
             }
-            (None, None) if self.place == Place::Code(Editor::Script) => (run.rules(), None),
+            (None, None) if self.section == Section::Code(Editor::Script) => (run.rules(), None),
             (None, None) => return pending_crashes(lang, &run),
         };
         let mut all = list(lang, &run, written, &aftermath.unwrap_or_default());

@@ -7,11 +7,10 @@
 //! `faultline first-screen` writes the HTML into the file. The program draws the same screen after `view::warm_up`.
 
 use faultline_engine::words::Lang;
-use yew::Callback;
 
+use super::state::State;
 use super::view::app::{App, AppProps};
 use crate::page::player::stage::{StageView, StageViewProps};
-use crate::page::state::State;
 use crate::page::widgets::written;
 
 /// The stage's size on a phone, a tablet, a laptop and a desktop.
@@ -27,13 +26,8 @@ fn screen(lang: Lang) -> String {
     let mut page = written::<App>(AppProps { state: state.clone(), size: (0, 0) });
     let stages = STAGES.map(|size| {
         let run = state.run().clone();
-        let stage = written::<StageView>(yew::props!(StageViewProps {
-            run,
-            lang,
-            size,
-            motion_ms: 0,
-            act: Callback::noop()
-        }));
+        let stage =
+            written::<StageView>(yew::props!(StageViewProps { run, lang, size, motion_ms: 0 }));
         stage.replacen("<svg", &format!("<svg data-size=\"{} {}\"", size.0, size.1), 1)
     });
     let place =
@@ -45,13 +39,13 @@ fn screen(lang: Lang) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::page::base::route::FIRST_LESSON;
 
     #[test]
     fn the_damage_is_on_the_first_screen() {
         for lang in Lang::ALL {
             let screen = screen(lang);
-            let lesson =
-                faultline_lessons::find(crate::page::shell::opening::FIRST_LESSON).unwrap();
+            let lesson = faultline_lessons::find(FIRST_LESSON).unwrap();
             for said in [lesson.title(lang), lesson.teaser(lang), "300.00", "200.00"] {
                 assert!(screen.contains(said), "{said}");
             }

@@ -1,58 +1,45 @@
 //! Keyboard shortcuts.
 
-use crate::page::state::{Act, Dialog};
+use crate::page::base::choices::Dialog;
+use crate::page::base::message::{AnyMessage, PageMessage};
+use crate::page::base::section::Editor;
+use crate::page::player::PlayerMessage;
+use crate::page::player::preferences::PreferencesMessage;
+use crate::page::sections::lesson::LessonMessage;
+use crate::page::sections::lesson::classroom::ClassMessage;
+use crate::page::widgets::keyboard::Focus;
 
-/// The kind of element that has the focus.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Focus {
-    /// A text field: every key is text.
-    pub writing: bool,
-    /// A slider or a select, which uses the arrow keys, Home and End.
-    pub moving: bool,
-    /// A number field or the class invitation, where only the slide clicker's keys are shortcuts.
-    pub clicking: bool,
-    /// A button, which uses Space.
-    pub pressing: bool,
-}
-
-impl Focus {
-    /// Tells whether the control has no use for digits, so that they can answer a question.
-    pub(crate) fn leaves_digits(self) -> bool {
-        !(self.writing || self.moving || self.clicking)
-    }
-}
-
-pub(crate) fn meaning(key: &str, focus: Focus) -> Option<Act> {
+pub(crate) fn meaning(key: &str, focus: Focus) -> Option<AnyMessage> {
     if focus.writing || focus.clicking && !key.starts_with("Page") {
         return None;
     }
-    let act = match key {
+    let message = match key {
         "ArrowRight" | "ArrowLeft" | "Home" | "End" | "PageUp" | "PageDown" if focus.moving => {
             return None;
         }
         " " if focus.pressing => return None,
-        "ArrowRight" => Act::Step,
-        "ArrowLeft" => Act::Back,
-        "PageDown" => Act::Clicker { onward: true },
-        "PageUp" => Act::Clicker { onward: false },
-        " " => Act::TogglePlay,
-        "Home" => Act::ToStart,
-        "End" => Act::ToEnd,
-        "." => Act::Jump { onward: true },
-        "," => Act::Jump { onward: false },
-        "n" => Act::Lesson { onward: true },
-        "p" => Act::Lesson { onward: false },
-        "f" => Act::Present,
-        "v" => Act::Speak,
-        "h" => Act::CountHands,
-        "s" => Act::Dialog(Some(Dialog::Script)),
-        "t" => Act::NextTheme,
-        "l" => Act::NextLang,
-        "?" => Act::Dialog(Some(Dialog::Keys)),
-        "Escape" => Act::Escape,
+        "ArrowRight" => PlayerMessage::Step.into(),
+        "ArrowLeft" => PlayerMessage::Back.into(),
+        "PageDown" => LessonMessage::Clicker { onward: true }.into(),
+        "PageUp" => LessonMessage::Clicker { onward: false }.into(),
+        " " => PlayerMessage::TogglePlay.into(),
+        "Home" => PlayerMessage::ToStart.into(),
+        "End" => PlayerMessage::ToEnd.into(),
+        "." => PlayerMessage::Jump { onward: true }.into(),
+        "," => PlayerMessage::Jump { onward: false }.into(),
+        "n" => LessonMessage::Turn { onward: true }.into(),
+        "p" => LessonMessage::Turn { onward: false }.into(),
+        "f" => PageMessage::Present.into(),
+        "v" => PageMessage::Speak.into(),
+        "h" => ClassMessage::CountHands.into(),
+        "s" => PageMessage::Edit(Editor::Script).into(),
+        "t" => PreferencesMessage::NextTheme.into(),
+        "l" => PreferencesMessage::NextLang.into(),
+        "?" => PageMessage::Dialog(Some(Dialog::Keys)).into(),
+        "Escape" => PageMessage::Escape.into(),
         _ => return None,
     };
-    Some(act)
+    Some(message)
 }
 
 #[cfg(test)]
@@ -63,20 +50,23 @@ mod tests {
     fn text_is_text() {
         let writing = Focus { writing: true, ..Focus::default() };
         for key in ["n", " ", "ArrowLeft", "?"] {
-            assert_eq!(meaning(key, writing), None);
+            assert!(meaning(key, writing).is_none());
         }
     }
 
     #[test]
     fn a_control_keeps_its_own_keys() {
         let slider = Focus { moving: true, ..Focus::default() };
-        assert_eq!(meaning("ArrowRight", slider), None);
-        assert_eq!(meaning(" ", slider), Some(Act::TogglePlay));
+        assert!(meaning("ArrowRight", slider).is_none());
+        assert!(meaning(" ", slider).unwrap().get() == Some(&PlayerMessage::TogglePlay));
         let number = Focus { clicking: true, ..Focus::default() };
-        assert_eq!(meaning("ArrowRight", number), None);
-        assert_eq!(meaning("PageDown", number), Some(Act::Clicker { onward: true }));
+        assert!(meaning("ArrowRight", number).is_none());
+        assert!(
+            meaning("PageDown", number).unwrap().get()
+                == Some(&LessonMessage::Clicker { onward: true })
+        );
         let button = Focus { pressing: true, ..Focus::default() };
-        assert_eq!(meaning(" ", button), None);
-        assert_eq!(meaning("ArrowRight", button), Some(Act::Step));
+        assert!(meaning(" ", button).is_none());
+        assert!(meaning("ArrowRight", button).unwrap().get() == Some(&PlayerMessage::Step));
     }
 }

@@ -1,15 +1,16 @@
 //! Browser APIs. Whatever a browser may deny is an `Option` or a `Result`, and the page works without
 //! it.
 
+use std::cell::Cell;
+
 use faultline_engine::words::Lang;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use wasm_bindgen::JsCast;
-use wasm_bindgen::JsValue;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Response, Storage};
 use yew::Callback;
 
 use super::busy;
-use crate::page::state::{DisplayMode, Theme};
+use crate::page::base::choices::{DisplayMode, Theme};
 
 pub fn wants_stillness() -> bool {
     let query = gloo::utils::window().match_media("(prefers-reduced-motion: reduce)");
@@ -58,7 +59,7 @@ pub fn fragment() -> String {
 }
 
 /// Returns the display mode that `?present` or `?embed` in the address selects.
-pub fn guise() -> DisplayMode {
+pub fn mode() -> DisplayMode {
     DisplayMode::of_query(&gloo::utils::window().location().search().unwrap_or_default())
 }
 
@@ -77,7 +78,7 @@ pub(crate) fn is_framed() -> bool {
 
 /// Removes the fragment, so that a reload does not open the link again.
 pub fn clear_fragment() {
-    set_address(guise() == DisplayMode::Presented, "", false);
+    set_address(mode() == DisplayMode::Presented, "", false);
 }
 
 /// Changes the address without loading a page. Pushes a history entry if `is_entry` is true, or
@@ -94,7 +95,7 @@ pub(crate) fn set_address(presents: bool, fragment: &str, is_entry: bool) {
 
 /// Returns the page's address with `fragment`.
 pub fn address_with(fragment: &str) -> String {
-    address(guise() == DisplayMode::Presented, fragment)
+    address(mode() == DisplayMode::Presented, fragment)
 }
 
 /// Returns the page's address with or without `?present`. Keeps the other query parameters except
@@ -172,4 +173,21 @@ pub fn run_script(address: &str) -> Result<web_sys::Element, wasm_bindgen::JsVal
 pub(crate) fn today() -> String {
     let now = js_sys::Date::new_0();
     format!("{}-{:02}-{:02}", now.get_full_year(), now.get_month() + 1, now.get_date())
+}
+
+/// Starts fetching a file relative to the page immediately, and returns a future of its text.
+pub(crate) fn fetch(address: &str) -> impl Future<Output = Result<String, JsValue>> + use<> {
+    let asked = gloo::utils::window().fetch_with_str(address);
+    async {
+        let response: Response = asked.await?.dyn_into()?;
+        if !response.ok() {
+            return Err(JsValue::UNDEFINED);
+        }
+        Ok(response.text()?.await?.as_string().unwrap_or_default())
+    }
+}
+
+thread_local! {
+    /// Whether the page has opened with what an earlier visit saved.
+    pub(crate) static HAS_RETURNED: Cell<bool> = const { Cell::new(false) };
 }

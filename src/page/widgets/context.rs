@@ -1,40 +1,12 @@
-//! The context of every component: the language, and the callbacks that send messages.
+//! What every component can reach: the language, and the way to send a message.
+
+use std::cell::RefCell;
 
 use faultline_engine::words::Lang;
 use yew::prelude::*;
 
-use crate::page::shell::route::Route;
-use crate::page::state::Act;
-use crate::page::state::message::Message;
-
-#[derive(Clone, Default, PartialEq)]
-pub(crate) struct Shell {
-    pub(crate) lang: Lang,
-    pub(crate) send: Callback<Message>,
-    /// The callback that sends an `Act` as a message.
-    pub(crate) act: Callback<Act>,
-}
-
-impl Shell {
-    pub(crate) fn around(self, children: Html) -> Html {
-        html! { <ContextProvider<Shell> context={self}>{ children }</ContextProvider<Shell>> }
-    }
-}
-
-#[hook]
-pub(crate) fn use_lang() -> Lang {
-    use_context::<Shell>().unwrap_or_default().lang
-}
-
-#[hook]
-pub(crate) fn use_send() -> Callback<Message> {
-    use_context::<Shell>().unwrap_or_default().send
-}
-
-#[hook]
-pub(crate) fn use_act() -> Callback<Act> {
-    use_context::<Shell>().unwrap_or_default().act
-}
+use crate::page::base::message::{AnyMessage, PageMessage};
+use crate::page::base::route::Route;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct LinkProps {
@@ -45,7 +17,7 @@ pub(crate) struct LinkProps {
     pub(crate) is_current: bool,
     /// The message for a plain click, if the route `to` is not specific enough.
     #[prop_or_default]
-    pub(crate) sends: Option<Message>,
+    pub(crate) sends: Option<AnyMessage>,
     pub(crate) children: Html,
 }
 
@@ -53,14 +25,66 @@ pub(crate) struct LinkProps {
 /// open a new tab.
 #[component]
 pub(crate) fn Link(LinkProps { to, class, is_current, sends, children }: &LinkProps) -> Html {
-    let (send, message) = (use_send(), sends.clone().unwrap_or(Message::Go(to.clone())));
+    let message = sends.clone().unwrap_or_else(|| PageMessage::Go(to.clone()).into());
     let onclick = move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
             event.prevent_default();
-            send.emit(message.clone());
+            send(message.clone());
         }
     };
     html! {
         <a href={format!("#{to}")} class={class.clone()} aria-current={is_current.then_some("page")} {onclick}>{ children.clone() }</a>
     }
+}
+
+pub(crate) fn way_back(to: Route, label: &'static str) -> Html {
+    html! { <p class="crumb"><Link {to}>{ label }</Link></p> }
+}
+
+thread_local! {
+    /// The receiver of all messages. A window has one page, so views need no callback to reach it.
+    static RECEIVER: RefCell<Option<Callback<AnyMessage>>> = const { RefCell::new(None) };
+}
+
+pub(crate) fn connect(receiver: Callback<AnyMessage>) {
+    RECEIVER.set(Some(receiver));
+}
+
+pub(crate) fn send(message: impl Into<AnyMessage>) {
+    deliver(message.into());
+}
+
+fn deliver(message: AnyMessage) {
+    if let Some(receiver) = RECEIVER.with_borrow(Option::clone) {
+        receiver.emit(message);
+    }
+}
+
+/// Returns a callback that sends the message that `make` makes of its input.
+pub(crate) fn sender<T, M: Into<AnyMessage>>(make: impl Fn(T) -> M + 'static) -> Callback<T> {
+    Callback::from(move |input| send(make(input)))
+}
+
+/// Returns a click handler that sends `message`.
+pub(crate) fn on_click(message: impl Into<AnyMessage>) -> Callback<MouseEvent> {
+    click_handler(message.into(), true)
+}
+
+/// Like [`on_click`], but ignores the second click of a double click, since another button may be under the pointer by then.
+pub(crate) fn on_press(message: impl Into<AnyMessage>) -> Callback<MouseEvent> {
+    click_handler(message.into(), false)
+}
+
+/// All buttons share this closure, because each one adds to the program's size.
+fn click_handler(message: AnyMessage, repeats: bool) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        if repeats || event.detail() != 2 {
+            deliver(message.clone());
+        }
+    })
+}
+
+#[hook]
+pub(crate) fn use_lang() -> Lang {
+    use_context::<Lang>().unwrap_or_default()
 }

@@ -1,15 +1,13 @@
 //! Reads the files that a user has chosen or dropped.
 
-use faultline_engine::words::Lang;
-use faultline_engine::words::text::labelled;
 use js_sys::{Array, Reflect, Uint8Array};
-use serde::{Deserialize, Serialize};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use super::busy;
 use crate::encoding::{ReadError, decode};
+use crate::page::base::unread_file::UnreadFile;
 
 /// The limit for a file with a script or a program. The page refuses a long text again, and names its own limit.
 pub(crate) const MOST_CODE_MB: usize = 1;
@@ -19,18 +17,6 @@ pub(crate) const MOST_WORK_MB: usize = 8;
 pub(crate) struct TextFile {
     pub(crate) name: String,
     pub(crate) text: String,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct UnreadFile {
-    pub(crate) name: String,
-    pub(crate) why: ReadError,
-}
-
-impl UnreadFile {
-    pub(crate) fn say(&self, lang: Lang) -> String {
-        labelled(lang, &self.name, &self.why.say(lang))
-    }
 }
 
 /// Lists the files of a file field, or of a drop's `dataTransfer`.

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::page::shell::place::Place;
+use crate::page::base::section::Section;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Icon {
@@ -61,12 +61,12 @@ pub(crate) fn icon(icon: Icon) -> Html {
     drawn(if icon.is_solid() { "icon solid" } else { "icon" }, icon.path())
 }
 
-pub(crate) fn place(place: Place) -> Html {
-    match place {
-        Place::Learn => icon(Icon::Lesson),
-        Place::Playground => icon(Icon::Bolt),
-        Place::Code(_) => code(),
-        Place::Teach => drawn("icon", "M1 2.5h14M2.5 2.5v8h11v-8M5 14l3-3.5 3 3.5"),
+pub(crate) fn section(section: Section) -> Html {
+    match section {
+        Section::Learn => icon(Icon::Lesson),
+        Section::Playground => icon(Icon::Bolt),
+        Section::Code(_) => code(),
+        Section::Teach => drawn("icon", "M1 2.5h14M2.5 2.5v8h11v-8M5 14l3-3.5 3 3.5"),
     }
 }
 

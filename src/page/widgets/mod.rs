@@ -3,28 +3,22 @@
 pub mod browser;
 pub(crate) mod busy;
 pub(crate) mod context;
-pub(crate) mod crumb;
 pub(crate) mod dom;
 pub(crate) mod download;
 pub(crate) mod files;
 pub(crate) mod focus;
 pub(crate) mod icons;
+pub(crate) mod interpreters;
 pub(crate) mod jump;
+pub(crate) mod keyboard;
+pub(crate) mod manual;
 pub(crate) mod modal;
 pub(crate) mod named;
 pub(crate) mod names;
 pub(crate) mod prose;
+pub(crate) mod sharing;
 pub(crate) mod track_slider;
-
-use yew::{Callback, MouseEvent};
-
-use crate::page::state::Act;
-
-/// Returns a click handler that emits `does`. All buttons share this function, because each closure
-/// increases the code size.
-pub(crate) fn on_click(act: &Callback<Act>, does: Act) -> Callback<MouseEvent> {
-    act.reform(move |_| does.clone())
-}
+pub(crate) mod worker;
 
 /// Renders a component's initial HTML without a browser.
 #[cfg(not(target_arch = "wasm32"))]

@@ -6,8 +6,8 @@ use faultline_protocols::simulation::Simulation;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::names::{Part, parts, with_spoken};
 use super::prose::with_code;
-use crate::page::widgets::names::{Part, parts, with_spoken};
 
 pub(crate) fn coloured(world: &Simulation, text: &str) -> Html {
     marked(&with_spoken(world), &palette(world).repeat(1 + Lang::ALL.len()), text)

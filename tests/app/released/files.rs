@@ -2,8 +2,8 @@
 
 use std::fs;
 
+use faultline::page::State;
 use faultline::page::saved::restore;
-use faultline::page::state::State;
 
 use super::fresh;
 

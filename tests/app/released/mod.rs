@@ -10,19 +10,20 @@ mod runs;
 mod visit;
 
 use faultline::page::app::{App, AppProps};
+use faultline::page::notice::{Notice, Part};
 use faultline::page::run::Run;
 use faultline::page::saved::released::fields::Reader;
 use faultline::page::saved::{restore, save};
 use faultline::page::scripts::{Linked, open_link};
-use faultline::page::state::notice::{Notice, Part};
-use faultline::page::state::{Act, State};
-use faultline::page::written;
+use faultline::page::{ClassMessage, Editor, LessonMessage, PageMessage, State, written};
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::Lang;
 use faultline_engine::{Script, link};
 use faultline_lessons::{AS_PUBLISHED, released};
 use faultline_tiers::by_tier;
 use serde_json::{Value, json};
+
+use super::session::shown_index;
 
 /// A name and a link on each line: to a run, a part of a lesson or a course.
 const LINKS: &str = include_str!("../../data/released/links.txt");
@@ -66,7 +67,7 @@ fn every_released_link_opens_without_a_complaint() {
         let (name, link) = line.split_once(' ').expect("a name and a link");
         if !link.starts_with(link::PREFIX) {
             let mut page = fresh();
-            page.act(Act::Follow(link.to_owned()));
+            page.send(PageMessage::Follow(link.to_owned()));
             let is_part = page.run().lesson_state().is_some_and(|open| {
                 let number = link.strip_prefix(&format!("lesson-{}-", open.lesson().id));
                 let number = number.and_then(|number| number.parse().ok());
@@ -75,7 +76,8 @@ fn every_released_link_opens_without_a_complaint() {
             let setup = page.run().look().setup().clone();
             let protocol = format!("play-{}/{}", setup.entry.arena.id, setup.entry.id);
             // A course's link carries its own lessons after a `~`.
-            let is_course = link.split('~').next() == page.plan.link().split('~').next();
+            let is_course =
+                link.split('~').next() == page.cx.progress.followed.link().split('~').next();
             assert!(is_course || is_part || protocol == link, "{name}");
             continue;
         }
@@ -110,13 +112,16 @@ fn every_released_session_comes_back_whole() {
         println!("{name}");
         let page = restore(&session, fresh()).expect("a session");
         if is_corrected(&name) {
-            assert_eq!(page.notice, Some(Notice::Corrected { run: 1, in_editor: true }));
-            assert!(page.at == 1 && page.run().look().position() > 0, "it plays as far as it can");
-            let script = page.draft.expect("the run's script");
+            assert_eq!(page.cx.notice, Some(Notice::Corrected { run: 1, in_editor: true }));
+            assert!(
+                shown_index(&page) == 1 && page.run().look().position() > 0,
+                "it plays as far as it can"
+            );
+            let script = page.typed_in(Editor::Script).expect("the run's script");
             assert!(session.contains(&format!("\n{}:{script}\n", script.len())));
             continue;
         }
-        assert_eq!(page.notice, None);
+        assert_eq!(page.cx.notice, None);
         let mut fields = Fields(Reader::new(&session));
         fields.compare(&page);
         assert_eq!(fields.0.position(), session.len(), "every field was compared");
@@ -131,7 +136,7 @@ fn every_session_of_version_3_keeps_all_that_it_had() {
         let (name, session): (String, String) =
             serde_json::from_str(line).expect("a name and a session");
         let page = restore(&session, fresh()).expect("a session");
-        assert_eq!(page.notice, None, "{name}");
+        assert_eq!(page.cx.notice, None, "{name}");
         let mut then = Value::from(records(&session));
         put_names(&mut then);
         assert_keeps_session(&page, then, &name);
@@ -261,9 +266,9 @@ fn an_answer_does_not_count_for_the_question_that_has_replaced_its_own() {
     let answer = |page: &State| page.run().lesson_state().expect("a lesson").predictions().nth(2);
     let mut page = session_3("lesson-shipped-twice-answered");
     assert_eq!(answer(&page), Some(None));
-    page.act(Act::Follow("lesson-shipped-twice-3".to_owned()));
-    page.act(Act::Lesson { onward: true });
-    page.act(Act::Predict(1));
+    page.send(PageMessage::Follow("lesson-shipped-twice-3".to_owned()));
+    page.send(LessonMessage::Turn { onward: true });
+    page.send(LessonMessage::Predict(1));
     assert_eq!(answer(&restore(&save(&page), fresh()).expect("a session")), Some(Some(1)));
 }
 
@@ -274,10 +279,10 @@ fn a_learner_is_told_that_an_answered_question_was_replaced_and_which_is_new() {
     let page = session_3("lesson-shipped-twice-answered");
     let mut page = restore(&save(&page), fresh()).expect("a session");
     assert!(html(&page).contains(REPLACED));
-    page.act(Act::Follow("lesson-shipped-twice-3".to_owned()));
-    page.act(Act::Lesson { onward: true });
+    page.send(PageMessage::Follow("lesson-shipped-twice-3".to_owned()));
+    page.send(LessonMessage::Turn { onward: true });
     assert!(html(&page).contains(NEW) && !html(&page).contains(REPLACED));
-    page.act(Act::Predict(1));
+    page.send(LessonMessage::Predict(1));
     assert!(save(&page).contains(r#"["3","1"]"#), "the answer “One” stays beside the new one");
 
     assert!(!html(&page).contains(NEW), "once it is answered");
@@ -290,10 +295,10 @@ fn html(page: &State) -> String {
 #[test]
 fn votes_on_a_replaced_question_stay_apart_from_new_ones() {
     let mut page = session_3("class-results-zh");
-    page.act(Act::Follow("lesson-double-spend-3".to_owned()));
-    page.act(Act::CountHands);
-    page.act(Act::Lesson { onward: true });
-    page.act(Act::Vote { choice: 0, count: 2 });
+    page.send(PageMessage::Follow("lesson-double-spend-3".to_owned()));
+    page.send(ClassMessage::CountHands);
+    page.send(LessonMessage::Turn { onward: true });
+    page.send(ClassMessage::Vote { choice: 0, count: 2 });
     let saved = save(&page);
     assert!(
         saved.contains(r#""double-spend/3""#) && saved.contains(r#""double-spend/what-stops-it""#)
@@ -307,8 +312,8 @@ fn a_truncated_released_session_keeps_what_comes_before_the_cut() {
     let cut = session.find("run lock/redlock").expect("its second run");
     let page = restore(&session[..cut], fresh()).expect("a session");
     let parts = vec![Part::Run(1), Part::Rest];
-    assert_eq!(page.notice, Some(Notice::Lost { parts, in_editor: None }));
-    assert_eq!((page.lang, page.draft.is_some()), (Lang::Zh, true));
+    assert_eq!(page.cx.notice, Some(Notice::Lost { parts, in_editor: None }));
+    assert_eq!((page.cx.lang(), page.typed_in(Editor::Script).is_some()), (Lang::Zh, true));
     assert_eq!(page.run().lesson_state().map(|lesson_state| lesson_state.number()), Some(1));
 }
 
@@ -321,24 +326,25 @@ impl Fields<'_> {
         let records = records(&save(page));
         let saved =
             |kind: &str, at: usize| Some(&records.iter().find(|it| it[kind][0] == at)?[kind][1]);
-        let place = |run| page.runs.iter().position(|open| open.is(run));
+        let (runs, shown) =
+            (Vec::from_iter(page.cx.runs.iter().map(|(_, run)| run)), shown_index(page));
         self.is(2)?;
-        self.is(page.at)?;
-        self.is_option(page.node.map(|node| node.0))?;
-        self.is(page.speed.label())?;
-        self.is(page.lang.tag())?;
-        self.is(page.theme.name())?;
+        self.is(shown)?;
+        self.is_option(page.player().node().map(|node| node.0))?;
+        self.is(page.cx.preferences.speed.label())?;
+        self.is(page.cx.lang().tag())?;
+        self.is(page.cx.preferences.theme.name())?;
         // Inspect shows the last of the panels that were open.
         let last_panel = self.0.text()?.split_whitespace().rfind(|panel| *panel != "branches");
         let preferences = records.iter().find_map(|record| record.get("preferences"))?;
         assert_eq!(preferences["inspect_tab"].as_str(), last_panel);
-        self.is_option(page.draft.as_ref())?;
+        self.is_option(page.typed_in(Editor::Script))?;
         // A recipe was two plain runs, and is one lesson now.
         let recipe = page.run().lesson_state().map(|lesson_state| lesson_state.lesson().id);
         let recipe = recipe.filter(|id| AS_PUBLISHED.iter().any(|recipe| recipe.id == *id));
-        let is_recipe = |at| recipe.is_some() && at == page.at;
-        self.is(page.runs.len() + usize::from(recipe.is_some()))?;
-        for (at, run) in page.runs.iter().enumerate() {
+        let is_recipe = |at| recipe.is_some() && at == shown;
+        self.is(runs.len() + usize::from(recipe.is_some()))?;
+        for (at, run) in runs.iter().enumerate() {
             if is_recipe(at) {
                 let sides = [&saved("run", at)?["timeline"], saved("other_side", at)?];
                 sides.into_iter().try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
@@ -351,25 +357,29 @@ impl Fields<'_> {
             }
             self.is_timeline(&saved("run", at)?["timeline"])?;
         }
-        self.is(page.challenge.as_ref().map_or("", |it| it.lesson))?;
-        if let Some(challenge) = &page.challenge {
-            self.is_option(place(&challenge.run))?;
-            self.is_option(challenge.par)?;
+        let challenge = &records
+            .iter()
+            .find_map(|record| record.get("workspace"))
+            .expect("a workspace")["challenge"];
+        self.is(challenge["lesson"].as_str().unwrap_or_default())?;
+        if challenge.is_object() {
+            self.is_option(challenge["run"].as_u64())?;
+            self.is_option(challenge["par"].as_u64())?;
         }
         self.is(recipe.unwrap_or_default())?;
         if recipe.is_some() {
-            self.is_option(Some(page.at))?;
-            self.is_option(Some(page.at + 1))?;
+            self.is_option(Some(shown))?;
+            self.is_option(Some(shown + 1))?;
         }
         let other_sides = |own: bool| {
             let runs =
-                (0..page.runs.len()).filter(move |at| page.runs[*at].script().is_some() == own);
-            runs.filter(|at| !is_recipe(*at)).filter_map(|at| saved("other_side", at))
+                runs.iter().enumerate().filter(move |(_, run)| run.script().is_some() == own);
+            runs.filter(|(at, _)| !is_recipe(*at)).filter_map(|(at, _)| saved("other_side", at))
         };
         other_sides(false).try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
-        self.is(page.fit)?;
-        self.is(page.done.join(" "))?;
-        for (at, run) in page.runs.iter().enumerate() {
+        self.is(page.player().shows_whole_run())?;
+        self.is(page.cx.progress.finished_lessons.join(" "))?;
+        for (at, run) in runs.iter().enumerate() {
             if is_recipe(at) {
                 self.is("")?; // its other run had no own script either
             }
@@ -379,7 +389,7 @@ impl Fields<'_> {
             }
         }
         other_sides(true).try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
-        self.is(page.plan.link())
+        self.is(page.cx.progress.followed.link())
     }
 
     #[track_caller]

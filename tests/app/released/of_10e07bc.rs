@@ -1,10 +1,8 @@
 //! The links, sessions and progress file that the page of 10e07bce wrote keep what their users had.
 
-use faultline::page::class::Class;
+use faultline::page::notice::Notice;
 use faultline::page::saved::{restore, save};
-use faultline::page::scripts;
-use faultline::page::state::notice::Notice;
-use faultline::page::state::{Act, CourseAct, DisplayMode, State};
+use faultline::page::{Class, CodeMessage, DisplayMode, Editor, State, scripts};
 use faultline_engine::words::Lang;
 
 use super::visit::{
@@ -29,14 +27,16 @@ fn every_link_opens_what_was_shared() {
         println!("{name} {kind}");
         let page = followed(fresh(), link);
         let has_run = fingerprint != "-";
-        assert_eq!(page.notice, has_run.then_some(Notice::Opened));
+        assert_eq!(page.cx.notice, has_run.then_some(Notice::Opened));
         match (kind, link) {
             ("half" | "file", _) => {
                 assert_eq!(page.run().look().fingerprint().to_string(), fingerprint);
             }
             ("part" | "play", _) => assert_eq!(address(&page), link),
             // A course's link carries its own lessons after a `~`.
-            ("course", _) => assert_eq!(link.split('~').next(), Some(&*page.plan.link())),
+            ("course", _) => {
+                assert_eq!(link.split('~').next(), Some(&*page.cx.progress.followed.link()))
+            }
             ("place", "learn/locks/table") => {
                 assert_shows(&page, &["Distributed locks", "Which design, when?"]);
             }
@@ -50,7 +50,7 @@ fn every_link_opens_what_was_shared() {
 fn every_session_keeps_all_that_it_had() {
     for (name, session) in sessions() {
         let page = restore(&session, fresh()).expect("a session");
-        assert_eq!(page.notice, None, "{name}");
+        assert_eq!(page.cx.notice, None, "{name}");
         assert_keeps_session(&page, records(&session).into(), &name);
     }
 }
@@ -58,8 +58,10 @@ fn every_session_keeps_all_that_it_had() {
 #[test]
 fn each_of_four_places_is_as_it_was_left() {
     let page = opened("four-places-zh");
-    assert_eq!((page.lang, &*address(&page)), (Lang::Zh, "playground/commit/saga"));
-    assert!(page.draft.as_ref().is_some_and(|script| script.starts_with("title 我的草稿\n")));
+    assert_eq!((page.cx.lang(), &*address(&page)), (Lang::Zh, "playground/commit/saga"));
+    assert!(
+        page.typed_in(Editor::Script).is_some_and(|script| script.starts_with("title 我的草稿\n"))
+    );
     // The bar leads back to the other two.
     for way in ["learn/how-two-phase-commit-works/prepare", "teach/double-spend/updates"] {
         assert!(html(&page).contains(&format!("href=\"#{way}\"")), "{way}");
@@ -77,7 +79,7 @@ fn two_picked_fixes_keep_their_answers_and_the_last_is_shown() {
 #[test]
 fn picked_fixes_are_attacked_again_if_their_lesson_has_changed() {
     let page = opened("fix-it-two-picks");
-    assert_eq!(page.notice, None);
+    assert_eq!(page.cx.notice, None);
     assert_shows(&page, &["Make the lease longer", "first pick", "Trying to break it"]);
     assert_shows(&page, &["One idempotency key per order", "Trying to break it"]);
     assert_shows(&page, &["step 31 of 31", "Order 42 charged once"]);
@@ -118,7 +120,7 @@ fn a_score_stays_when_a_question_that_was_answered_right_is_replaced() {
 #[test]
 fn a_class_is_not_counted_again_at_fixes_that_have_changed() {
     let mut page = opened("class-results-with-exercises");
-    page.class = Some(Class::default());
+    page.cx.classroom.class = Some(Class::default());
     let before = saved(&page, "results");
     let page = judged(followed(page, "teach/in-doubt-for-ever/fix"));
     assert_eq!(saved(&page, "results"), before);
@@ -147,7 +149,10 @@ fn a_replaced_review_keeps_its_progress_apart_and_says_so() {
 #[test]
 fn a_followed_course_keeps_its_score_and_its_stop() {
     let page = opened("course-followed-with-score");
-    assert_eq!((page.plan.lessons.len(), &page.done[..]), (4, &["double-spend".to_owned()][..]));
+    assert_eq!(
+        (page.cx.progress.followed.lessons.len(), &page.cx.progress.finished_lessons[..]),
+        (4, &["double-spend".to_owned()][..])
+    );
     assert_shows(&page, &["Continue", "The lock that expired", "You stopped at part 3"]);
     assert_shows(&page, &["Your course", "Double spend", "1 of 2 right"]);
 }
@@ -155,8 +160,9 @@ fn a_followed_course_keeps_its_score_and_its_stop() {
 #[test]
 fn a_presentation_goes_on_at_its_exercise() {
     let mut page = opened("class-at-an-exercise");
-    (page.guise, page.class) = (DisplayMode::Presented, Some(Class::default()));
-    let slide = serde_json::to_value(page.shown()).expect("JSON");
+    (page.cx.window.mode, page.cx.classroom.class) =
+        (DisplayMode::Presented, Some(Class::default()));
+    let slide = serde_json::to_value(page.run_screen().shown(&page.cx)).expect("JSON");
     assert_eq!(slide["drill"], "review-balance/fix", "{slide}");
     assert!(slide.to_string().contains("Exercise: fix it"), "{slide}");
 
@@ -218,8 +224,8 @@ fn the_playground_keeps_a_partition_and_two_requests() {
 fn a_progress_file_adds_a_finished_lesson_and_a_stop() {
     let mut page = fresh();
     // The page knows a progress file by its content, wherever it is opened.
-    page.act(Act::Course(CourseAct::Keep(PROGRESS.to_owned())));
-    assert_eq!(page.done, ["double-spend"]);
+    page.send(CodeMessage::Keep(PROGRESS.to_owned()));
+    assert_eq!(page.cx.progress.finished_lessons, ["double-spend"]);
     assert_shows(&page, &["Continue", "The lock that expired", "You stopped at part 3"]);
 }
 

@@ -1,8 +1,8 @@
 //! What the page of 114ea0e7 wrote keeps its run, place, answers and wins. Wording and layout may change.
 //!
-//! The tests of `page::teach::homework`, `page::why` and `page::comparison` open its hand-in, explanations and comparisons.
+//! The tests of `teach::homework`, `questions::why` and `questions::comparison` open its hand-in, explanations and comparisons.
 
-use faultline::page::state::{Act, CourseAct};
+use faultline::page::CodeMessage;
 use serde_json::Value;
 
 use super::files::Release;
@@ -33,7 +33,7 @@ fn every_session_keeps_all_that_it_had() {
     assert_eq!(sessions.len(), 9);
     for name in sessions {
         let page = RELEASE.opened(&name);
-        assert_eq!(page.notice, None, "{name}");
+        assert_eq!(page.cx.notice, None, "{name}");
         assert_keeps_session(
             &page,
             records(&RELEASE.read(&format!("{name}.session"))).into(),
@@ -61,7 +61,7 @@ fn drafts_homework_an_own_lesson_and_the_results_of_a_class_stay() {
 fn a_progress_file_adds_its_lesson_its_tick_and_its_draft() {
     let (mut page, file) = (fresh(), RELEASE.read("faultline-progress.json"));
     let then: Value = file.parse().expect("JSON");
-    page.act(Act::Course(CourseAct::Keep(file)));
+    page.send(CodeMessage::Keep(file));
     assert_eq!(saved(&page, "progress")["done"], then["done"]);
     let kept = |levels: &Value| -> Vec<Value> {
         let levels = levels.as_array().expect("levels").iter();

@@ -1,8 +1,8 @@
 //! What the page of 2819c9ae wrote keeps its run, place, answers and wins. Wording and layout may change.
 //!
-//! The tests of `page::teach::homework`, `page::weak_spots` and `page::comparison` open its hand-in, maps and comparison.
+//! The tests of `teach::homework`, `questions::weak_spots` and `questions::comparison` open its hand-in, maps and comparison.
 
-use faultline::page::state::{Act, CourseAct};
+use faultline::page::CodeMessage;
 use serde_json::Value;
 
 use super::files::Release;
@@ -34,7 +34,7 @@ fn every_session_keeps_all_that_it_had() {
     assert_eq!(sessions.len(), 9);
     for name in sessions {
         let page = RELEASE.opened(&name);
-        assert_eq!(page.notice, None, "{name}");
+        assert_eq!(page.cx.notice, None, "{name}");
         // A draft that was presented, but is not among the own lessons, is restored from its text and has no id.
         let then = RELEASE
             .read(&format!("{name}.session"))
@@ -74,7 +74,7 @@ fn homework_an_own_lesson_and_the_results_of_a_class_stay() {
 fn a_progress_file_adds_three_finished_lessons_and_a_stop_at_a_goal() {
     let (mut page, file) = (fresh(), RELEASE.read("faultline-progress.json"));
     let then: Value = file.parse().expect("JSON");
-    page.act(Act::Course(CourseAct::Keep(file)));
+    page.send(CodeMessage::Keep(file));
     let now = saved(&page, "progress");
     assert_eq!(now["done"], then["done"]);
     assert!(now["stops"].as_array().expect("stops").contains(&then["stops"][3]), "{now}");

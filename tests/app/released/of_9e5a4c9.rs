@@ -1,13 +1,12 @@
 //! The links, sessions and progress file that the page of 9e5a4c91 wrote keep what their users had.
 //!
-//! Its hand-ins and rush hours are also opened by the tests of `page::teach::homework` and `page::rush`.
+//! Its hand-ins and rush hours are also opened by the tests of `teach::homework` and `playground::rush`.
 
 use std::fs;
 
+use faultline::page::notice::Notice;
 use faultline::page::saved::restore;
-use faultline::page::scripts;
-use faultline::page::state::notice::Notice;
-use faultline::page::state::{Act, CourseAct, State};
+use faultline::page::{CodeMessage, State, scripts};
 
 use super::visit::{VOTES, address, assert_shows, followed, judged, results};
 use super::{assert_keeps_session, fresh, records};
@@ -41,7 +40,7 @@ fn every_link_opens_what_was_shared() {
     for [name, kind, link, fingerprint] in table("links.tsv") {
         let page = followed(fresh(), &link);
         let has_run = fingerprint != "-";
-        assert_eq!(page.notice, has_run.then_some(Notice::Opened), "{name}");
+        assert_eq!(page.cx.notice, has_run.then_some(Notice::Opened), "{name}");
         if has_run {
             assert_eq!(page.run().look().fingerprint().to_string(), fingerprint, "{name}");
         }
@@ -56,7 +55,7 @@ fn every_session_keeps_all_that_it_had() {
     assert_eq!(sessions.len(), 9);
     for [name, kind, ..] in sessions {
         let page = opened(&name);
-        assert_eq!(page.notice, None, "{name}");
+        assert_eq!(page.cx.notice, None, "{name}");
         assert_keeps_session(&page, records(&read(&format!("{name}.session"))).into(), &name);
         assert_shows_as_then(&page, &name, &kind);
     }
@@ -86,8 +85,9 @@ fn a_live_cluster_keeps_its_deposits_and_its_crash() {
 #[test]
 fn a_rush_hour_has_left_progress_and_the_playground_as_they_were() {
     let page = opened("left-at-rush-hour-zh");
-    assert_eq!(page.done.len(), 4);
-    let mut free_play = page.runs.iter().filter(|run| run.lesson_state().is_none());
+    assert_eq!(page.cx.progress.finished_lessons.len(), 4);
+    let mut free_play =
+        page.cx.runs.iter().map(|(_, run)| run).filter(|run| run.lesson_state().is_none());
     let run =
         free_play.find(|run| run.look().setup().entry.id == "two-phase").expect("its run").look();
     let script = scripts::text(&run);
@@ -124,8 +124,8 @@ fn a_class_keeps_its_results() {
 #[test]
 fn a_progress_file_adds_four_finished_lessons_and_a_stop() {
     let mut page = fresh();
-    page.act(Act::Course(CourseAct::Keep(read("faultline-progress.json"))));
-    assert_eq!(page.done.len(), 4);
+    page.send(CodeMessage::Keep(read("faultline-progress.json")));
+    assert_eq!(page.cx.progress.finished_lessons.len(), 4);
     assert_shows(
         &page,
         &["Continue", "The coordinator who never came back", "You stopped at part 2"],

@@ -1,14 +1,15 @@
 //! Follows links on a page that has opened released data, and reads what it shows.
 
 use faultline::page::saved::save;
-use faultline::page::state::{Act, State};
+use faultline::page::{PageMessage, PlayerMessage, State};
+use faultline_lab::message::Topic;
 use serde_json::Value;
 
 use super::{html, records};
-use crate::app::session::Session;
+use crate::app::session::{Session, shown_index};
 
 pub(super) fn followed(mut page: State, link: &str) -> State {
-    page.act(Act::Follow(link.to_owned()));
+    page.send(PageMessage::Follow(link.to_owned()));
     page
 }
 
@@ -17,7 +18,7 @@ pub(super) fn answered(page: State) -> State {
     let mut session = Session { page, ..Session::new() };
     session.carry(0);
     while session.work() {}
-    session.act(Act::Rest);
+    session.send(PlayerMessage::Rest);
     session.page
 }
 
@@ -25,11 +26,13 @@ pub(super) fn answered(page: State) -> State {
 pub(super) fn judged(page: State) -> State {
     let mut session = Session { page, ..Session::new() };
     let mut asked = String::new();
-    while let Some(request) = session.page.fix_request().filter(|request| *request != asked) {
-        asked = request.to_owned();
+    while let Some(request) =
+        session.page.cx.jobs.request(Topic::Fix).filter(|request| **request != asked)
+    {
+        asked = request.to_string();
         session.answers.extend(session.runner.ask(&asked));
         while session.work() {}
-        session.act(Act::Rest);
+        session.send(PlayerMessage::Rest);
     }
     session.page
 }
@@ -49,7 +52,7 @@ pub(super) fn address(page: &State) -> String {
     if workspace["screen"]["is_home"] == true {
         return place;
     }
-    let run = records(&save(page)).into_iter().find(|record| record["run"][0] == page.at);
+    let run = records(&save(page)).into_iter().find(|record| record["run"][0] == shown_index(page));
     let lesson = &run.expect("the run that is shown")["run"][1]["lesson"];
     if lesson.is_null() {
         let entry = page.run().look().setup().entry;

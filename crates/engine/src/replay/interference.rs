@@ -227,6 +227,9 @@ fn give_by_hand(
     // of all later steps.
     let (keeps_waits, mut lapses) =
         (std::ptr::eq(new.setup().entry, old.setup().entry), Vec::new());
+    // Another setup may have fewer statements, or make one wait. A turn that it has no use for is not missed.
+    let reorders = old.world().interleaves() && old.setup() != new.setup();
+    let is_needless = |one: &Interference| reorders && !one.is_fault() && !one.is_request();
     for one in list.iter().filter(|it| keeps_waits || !it.is_routine()) {
         let Source::Hand(steps, wait) = &one.source else { continue };
         let step = cue::Step { old, number: steps.start, wait: *wait };
@@ -250,6 +253,7 @@ fn give_by_hand(
             && !given.contains(&Ok(()))
             && !one.is_repair()
             && !one.is_routine()
+            && !is_needless(one)
         {
             lapses.push(Lapse { step: steps.start, why: *why });
         }

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use super::footnotes::Footnotes;
 use super::runner::{Job, Working};
-use super::sheet::{Block, Item, Line, Place, Sheet, Tone};
+use super::sheet::{Block, Item, Line, Sheet, StepRef, Tone};
 use crate::json;
 use crate::message::Topic;
 pub(crate) use words::column_head;
@@ -128,9 +128,9 @@ impl Job for Designs {
                 let Some(Some(cell)) = cells.next() else {
                     return Item { text: "…".into(), ..Item::default() };
                 };
-                let place = Place { run: sheet.runs.len() as u32, step: cell.step as u32 };
+                let opens = StepRef { run: sheet.runs.len() as u32, step: cell.step as u32 };
                 sheet.runs.push(words::script(table, design, fault, cell));
-                let item = Item { place: Some(place), ..words::item(lang, table, fault, cell) };
+                let item = Item { opens: Some(opens), ..words::item(lang, table, fault, cell) };
                 footnotes.star(item, cell.script.setup.assumptions())
             };
             let [text, note] = [design.title, design.advice].map(|text| text.say(lang).into());

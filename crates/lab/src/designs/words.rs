@@ -43,7 +43,7 @@ pub(super) fn item(lang: Lang, table: &DesignTable, fault: &Fault, cell: &Cell) 
         CellHarm::None => fill(table.time.say(lang), &[span(lang, rounded(cell.time))]),
         _ => String::new(),
     };
-    Item { at: sign.into(), text, note, tone, place: None }
+    Item { at: sign.into(), text, note, tone, opens: None }
 }
 
 fn outcome(lang: Lang, table: &DesignTable, cell: &Cell) -> String {

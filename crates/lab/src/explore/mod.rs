@@ -19,7 +19,7 @@ use faultline_protocols::ledger::Law;
 use super::ask::{Ask, Command, Goal};
 use super::filled::Filled;
 use super::runner::{Job, Working};
-use super::sheet::{Block, Button, Item, Place, Sheet, Tone};
+use super::sheet::{Block, Button, Item, Sheet, StepRef, Tone};
 use form::{FaultTargets, first_law, is_allowed, law_of};
 pub(crate) use form::{Form, asks_for_nothing};
 pub(super) use random::Random;
@@ -160,10 +160,10 @@ impl Search {
     }
 
     /// Finds the step that breaks a law, among the runs of the sheet.
-    fn place(&self, law: Law, standing: Standing) -> Option<Place> {
+    fn step_of(&self, law: Law, standing: Standing) -> Option<StepRef> {
         let mut runs = (1..).zip(self.runs.as_ref()?);
         runs.find(|(_, it)| it.0 == (law, standing))
-            .map(|(run, (_, shown))| Place { run, step: shown.step })
+            .map(|(run, (_, shown))| StepRef { run, step: shown.step })
     }
 
     fn progress_sheet(&self, lang: Lang, state: &Working) -> Sheet {
@@ -268,7 +268,7 @@ impl Search {
                 Standing::Broken | Standing::Lost => Tone::Bad,
                 Standing::Blocked | Standing::Undecided => Tone::Open,
             },
-            place: row.shown_by.and_then(|_| self.place(row.law, row.standing)),
+            opens: row.shown_by.and_then(|_| self.step_of(row.law, row.standing)),
         }
     }
 }
@@ -302,9 +302,9 @@ impl Job for Search {
         }
     }
 
-    fn visit(&self) -> Option<Place> {
+    fn visit(&self) -> Option<StepRef> {
         let gap = self.judge.gap().map(|_| Law::EVERY_LINE_IS_SIMULATED);
-        self.place(gap.or_else(|| Some(self.judge.survey.worst_breach()?.1))?, Standing::Broken)
+        self.step_of(gap.or_else(|| Some(self.judge.survey.worst_breach()?.1))?, Standing::Broken)
     }
 
     fn par(&self) -> Option<u32> {
@@ -330,13 +330,13 @@ impl Job for Search {
             .into_iter()
             .fold(sheet, |sheet, line| sheet.saying(Tone::Plain, line));
         let mut buttons = vec![button(lang, OPTIONS, self.again.clone())];
-        if let (Some((finding, law)), Some(place)) =
+        if let (Some((finding, law)), Some(opens)) =
             (self.judge.survey.worst_breach(), self.visit())
         {
             let remedy = self.judge.remedy(lang, finding, law).into_iter();
             sheet = remedy.fold(sheet, |sheet, said| sheet.saying(Tone::Plain, said));
             sheet = sheet.saying(Tone::Plain, OPENED.say(lang));
-            buttons.insert(0, why_button(lang, law, place.run));
+            buttons.insert(0, why_button(lang, law, opens.run));
         } else if let Some(line) = self.judge.doubted_line(lang) {
             sheet = sheet.saying(Tone::Plain, line);
         } else if !self.judge.cannot_tell() {
@@ -345,7 +345,7 @@ impl Job for Search {
         let mut rows: Vec<Item> =
             self.judge.rows(lang).into_iter().map(|row| self.item(lang, row)).collect();
         // Rows that lead to a run come first.
-        rows.sort_by_key(|row| row.place.is_none());
+        rows.sort_by_key(|row| row.opens.is_none());
         sheet.blocks.extend([Block::Buttons(buttons), Block::List(rows)]);
         sheet.blocks.extend(self.small_print(lang));
         sheet

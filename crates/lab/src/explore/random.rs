@@ -9,7 +9,7 @@ use super::{
     BREAKS, FoundRun, OPENED, OPTIONS, PAUSE, PAUSED, SEARCHING, STOP, question, why_button,
 };
 use crate::runner::{Job, Working};
-use crate::sheet::{Block, Button, Place, Sheet, Tone};
+use crate::sheet::{Block, Button, Sheet, StepRef, Tone};
 use crate::{Command, Goal};
 
 /// The number of runs per click. They take a few seconds.
@@ -56,8 +56,8 @@ impl Job for Random {
         });
     }
 
-    fn visit(&self) -> Option<Place> {
-        self.found.as_ref().map(|(_, shown)| Place { run: 1, step: shown.step })
+    fn visit(&self) -> Option<StepRef> {
+        self.found.as_ref().map(|(_, shown)| StepRef { run: 1, step: shown.step })
     }
 
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {

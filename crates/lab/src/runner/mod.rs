@@ -20,7 +20,7 @@ use super::filled::Filled;
 use super::grid::Grid;
 use super::history::History;
 use super::message::{OUTDATED, ToWorker};
-use super::sheet::{Place, Sheet, Tone};
+use super::sheet::{Sheet, StepRef, Tone};
 use tasks::Task;
 
 /// What the user is told if the page and the worker are of different versions.
@@ -45,7 +45,7 @@ pub trait Job {
 
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet;
 
-    fn visit(&self) -> Option<Place> {
+    fn visit(&self) -> Option<StepRef> {
         None
     }
 

@@ -89,7 +89,7 @@ impl SpotsAsk {
     }
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct SpotsReport {
     topic: Topic,
     pub number: u32,

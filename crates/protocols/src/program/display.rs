@@ -7,7 +7,7 @@ use faultline_kernel::Rule;
 use faultline_kernel::text::Text;
 
 use super::call::Need;
-use super::{Place, Program, lock};
+use super::{Program, Suspended, lock};
 use crate::actor::{Cursor, Source};
 use crate::{Glance, Row};
 
@@ -18,7 +18,7 @@ impl Program {
     }
 
     /// Describes the memory of a node whose program is paused at `place`.
-    pub(crate) fn glance_at(&self, place: &Place) -> Glance {
+    pub(crate) fn glance_at(&self, place: &Suspended) -> Glance {
         if place.need == Need::Order {
             return Glance { badge: Some(Text::new("idle", "空闲").into()), ..Glance::default() };
         }
@@ -34,7 +34,7 @@ impl Program {
     }
 }
 
-impl Place {
+impl Suspended {
     pub(crate) fn cursor(&self) -> Option<Cursor> {
         let cursor = || Cursor { line: self.line, is_ready: false, values: self.variables.clone() };
         (self.need != Need::Order).then(cursor)

@@ -1,6 +1,6 @@
 //! The user's program, as part of a run.
 //!
-//! A worker stores only its [`Place`] in the program. A place caches where each reply led, so a search interprets a few
+//! A worker stores only its [`Suspended`] in the program. That caches where each reply led, so a search interprets a few
 //! hundred steps and looks up the rest.
 //!
 //! A real Python interpreter is kept in a global, and matched by the program's text. A [`Program`] cannot own it,
@@ -119,12 +119,12 @@ pub enum Ending {
 /// The result of giving a reply to a paused program.
 #[derive(Clone)]
 pub struct Next {
-    pub place: Arc<Place>,
+    pub place: Arc<Suspended>,
     /// The outcome of `pay`, if the reply ended the work on an order.
     pub ended: Option<Ending>,
 }
 
-pub struct Place {
+pub struct Suspended {
     /// A hash of the program's state. Places with equal hashes behave the same from here on.
     state: u128,
     pub(crate) need: Need,
@@ -139,21 +139,21 @@ pub struct Place {
     next: Mutex<HashMap<Reply, (Next, Lines)>>,
 }
 
-impl PartialEq for Place {
-    fn eq(&self, other: &Place) -> bool {
+impl PartialEq for Suspended {
+    fn eq(&self, other: &Suspended) -> bool {
         self.state == other.state
     }
 }
 
-impl Eq for Place {}
+impl Eq for Suspended {}
 
-impl Hash for Place {
+impl Hash for Suspended {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.state.hash(hasher);
     }
 }
 
-impl fmt::Debug for Place {
+impl fmt::Debug for Suspended {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {} {:?}", self.line, self.need)
     }
@@ -161,8 +161,8 @@ impl fmt::Debug for Place {
 
 pub struct Program {
     text: String,
-    places: Mutex<HashMap<u128, Arc<Place>>>,
-    start: OnceLock<Arc<Place>>,
+    places: Mutex<HashMap<u128, Arc<Suspended>>>,
+    start: OnceLock<Arc<Suspended>>,
     recording: Option<Recording>,
     coverage: Mutex<Coverage>,
 }
@@ -288,9 +288,9 @@ impl Program {
     }
 
     /// Returns the place of a newly started process, which loads the program when its first order arrives.
-    pub fn start(&self) -> Arc<Place> {
+    pub fn start(&self) -> Arc<Suspended> {
         Arc::clone(self.start.get_or_init(|| {
-            let start = Place {
+            let start = Suspended {
                 state: 0,
                 need: Need::Order,
                 starts: Vec::new(),
@@ -304,7 +304,7 @@ impl Program {
     }
 
     /// Gives `reply` to the program paused at `place`, and runs it to its next call. Caches the result.
-    pub(crate) fn step(&self, place: &Place, reply: Reply) -> Next {
+    pub(crate) fn step(&self, place: &Suspended, reply: Reply) -> Next {
         if let Some((next, lines)) = lock(&place.next).get(&reply) {
             lock(&self.coverage).note(next, lines);
             return next.clone();
@@ -339,7 +339,7 @@ impl Program {
         let mut places = lock(&self.places);
         let place = places.entry(state).or_insert_with(|| {
             let ((need, starts), next) = (call::read(&name, &arguments), Mutex::default());
-            Arc::new(Place { state, need, starts, line, variables, replies, next })
+            Arc::new(Suspended { state, need, starts, line, variables, replies, next })
         });
         Some((Next { place: Arc::clone(place), ended }, lines))
     }

@@ -12,9 +12,9 @@ use faultline_lessons::{FaultGoal, GoalTry};
 use faultline_protocols::wording::next_statement;
 use serde::{Deserialize, Serialize};
 
-use crate::page::places::teach::class::{Bilingual, Shown};
-use crate::page::places::teach::goal::{GoalCounts, GoalMove, GoalSlide, goal_with_id, take_turns};
-use crate::page::places::teach::results::{GROUP, Tally};
+use crate::class::goal::{GoalCounts, GoalMove, GoalSlide, goal_with_id, take_turns};
+use crate::class::results::{GROUP, Tally};
+use crate::class::screen::{Bilingual, Shown};
 
 /// The maximum number of misses recorded per device. A later win is still recorded.
 const MOST_MISSES: usize = 20;

@@ -8,12 +8,12 @@ use faultline_lessons::exercise::{Exercise, ExerciseKind};
 use serde::{Deserialize, Serialize};
 
 use super::goal::{ClassTries, JudgedTry};
+use crate::class::exercise::{SolutionCounts, Work};
+use crate::class::goal::{GoalSlide, goal_with_id};
+use crate::class::judge::{Solution, is_known_to_work};
+use crate::class::results::Tally;
+use crate::class::screen::{Bilingual, Shown};
 use crate::cli::page::room::MOST_PHONES;
-use crate::page::places::teach::class::{Bilingual, Shown};
-use crate::page::places::teach::exercise::{SolutionCounts, Work};
-use crate::page::places::teach::goal::{GoalSlide, goal_with_id};
-use crate::page::places::teach::judge::{Solution, is_known_to_work};
-use crate::page::places::teach::results::Tally;
 
 /// The number of solution groups that fit on a slide. The remaining groups are counted together.
 const MOST_GROUPS: usize = 5;

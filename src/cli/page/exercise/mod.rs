@@ -20,11 +20,13 @@ use faultline_lessons::exercise::Exercise;
 use serde::Deserialize;
 
 use super::class::{ClassServer, is_device};
-use crate::page::places::teach::exercise::Work;
-use crate::page::places::teach::goal::goal_with_id;
-use crate::page::places::teach::judge::{MOST_BYTES, Solution, judge};
+use crate::class::exercise::Work;
+use crate::class::goal::goal_with_id;
+use crate::class::judge::{MOST_BYTES, Solution, judge};
 use goal::judge_try;
-pub(super) use gradebook::{DeviceProgress, Gradebook};
+
+pub(super) use gradebook::DeviceProgress;
+pub(super) use gradebook::Gradebook;
 
 /// A cache of whether each fix works, by review and fix, so that each fix is searched once.
 #[derive(Default)]

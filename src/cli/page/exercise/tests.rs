@@ -11,11 +11,13 @@ use serde_json::json;
 
 use super::goal::{ClassTries, judge_try};
 use super::{Judge, MOST_BYTES};
+use crate::class::exercise::{SolutionCounts, Work};
+use crate::class::goal::{GoalMove, GoalSlide};
+use crate::class::screen::{ClassReport, Shown};
 use crate::cli::page::tests::{Served, status};
-use crate::page::places::teach::class::{Class, ClassReport, Shown};
-use crate::page::places::teach::exercise::{SolutionCounts, Work};
-use crate::page::places::teach::goal::{GoalMove, GoalSlide};
-use crate::page::state::{Act, State};
+use crate::page::base::message::PageMessage;
+use crate::page::sections::lesson::classroom::Class;
+use crate::page::shell::state::State;
 
 const BREAK: &str = "review-locks/break";
 
@@ -160,11 +162,12 @@ fn first_picks_and_hints_are_counted_beside_the_solutions() {
 fn winning_work(lesson: &str) -> Work {
     let mut page = State::new(Lang::En, true);
     let part = faultline_lessons::find(lesson).unwrap().part_name(1);
-    page.act(Act::Follow(format!("teach/{lesson}/{part}/goal")));
-    page.class = Some(Class::default());
-    page.show_goal_slide(GoalSlide::WinningRun, false);
+    page.send(PageMessage::Follow(format!("teach/{lesson}/{part}/goal")));
+    page.cx.classroom.class = Some(Class::default());
+    let (screen, cx) = page.run_screen_mut();
+    screen.show_goal_slide(cx, GoalSlide::WinningRun, false);
     assert!(page.run().lesson_state().unwrap().has_won(), "{lesson}");
-    page.goal_work().unwrap()
+    page.run_screen().goal_work(&page.cx).unwrap()
 }
 
 #[test]

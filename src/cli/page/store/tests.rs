@@ -1,8 +1,8 @@
 use std::time::SystemTime;
 
 use super::*;
+use crate::class::screen::{Bilingual, Phase, Shown};
 use crate::cli::page::class::ClassServer;
-use crate::page::places::teach::class::{Bilingual, Phase, Shown};
 
 /// A temporary folder for classes.
 struct TempFolder(PathBuf);

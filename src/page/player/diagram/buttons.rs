@@ -9,9 +9,9 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::gestures::Gestures;
-use crate::page::shell::view::keyboard::is_shortcut;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::player::PlayerMessage;
+use crate::page::widgets::context::{sender, use_lang};
+use crate::page::widgets::keyboard::is_shortcut;
 
 const PREVIOUS: Text = Text::new("Previous key moment", "上一个关键时刻");
 const NEXT: Text = Text::new("Next key moment", "下一个关键时刻");
@@ -43,7 +43,7 @@ fn press(gestures: &Gestures, key: &str) {
 
 #[component]
 pub(super) fn TimelineButtons(props: &TimelineButtonsProps) -> Html {
-    let (lang, send) = (use_lang(), use_send());
+    let lang = use_lang();
     use_effect_with(props.is_narrow.map(|_| Rc::clone(&props.gestures)), |gestures| {
         let listener = gestures.clone().map(|gestures| {
             EventListener::new(&gloo::utils::document(), "keydown", move |event| {
@@ -59,7 +59,7 @@ pub(super) fn TimelineButtons(props: &TimelineButtonsProps) -> Html {
         let gestures = Rc::clone(&props.gestures);
         Callback::from(move |_| press(&gestures, key))
     };
-    let goes = |onward| send.reform(move |_| Message::KeyMoment { onward });
+    let goes = |onward| sender(move |_| PlayerMessage::KeyMoment { onward });
     let button = |name: Text, d: &'static str, onclick: Callback<MouseEvent>| {
         html! {
             <button type="button" aria-label={name.say(lang)} title={name.say(lang)} {onclick}>

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_engine::words::narrate;
+use faultline_engine::words::stage::HOW_LONG;
 use faultline_engine::words::text::labelled;
-use faultline_engine::words::{narrate, stage::HOW_LONG};
 use faultline_pictures::scene::labels::{Face, Label, Rect, width};
 use faultline_pictures::scene::{BlockKind, LaneBlock, Scene};
 use web_sys::Element;
@@ -11,10 +12,9 @@ use yew::prelude::*;
 
 use super::figure::each;
 use super::shapes::{path, plate, rectangle, way};
-use crate::page::places::playground::length::LengthMessage;
+use crate::page::player::free_play::length::LengthMessage;
 use crate::page::player::run::Run;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::widgets::context::{send, use_lang};
 
 /// The distance that an end must move to change its fault.
 const SLACK: f64 = 10.0;
@@ -39,7 +39,7 @@ fn x_of(event: &PointerEvent, scene: &Scene) -> Option<f64> {
 
 #[component]
 pub(super) fn FaultEnds(FaultEndsProps { scene, run }: &FaultEndsProps) -> Html {
-    let (lang, send) = (use_lang(), use_send());
+    let lang = use_lang();
     // The dragged block, and the x coordinate of its new end.
     let dragged = use_state_eq(|| None::<(LaneBlock, f64)>);
     let end_of = |block: &LaneBlock| scene.shift + block.area.x + block.area.w;
@@ -67,7 +67,7 @@ pub(super) fn FaultEnds(FaultEndsProps { scene, run }: &FaultEndsProps) -> Html 
         let dragged = dragged.setter();
         Callback::from(move |_: PointerEvent| {
             dragged.set(None);
-            message.into_iter().for_each(|message| send.emit(Message::Length(message)));
+            message.into_iter().for_each(send);
         })
     };
     let handle = |block: &LaneBlock| {

@@ -16,7 +16,7 @@ use super::shapes::{
     curve, disc, number, path, plate, rectangle, shift, text, tip, tone, unread, way,
 };
 use super::target::TimelineTarget;
-use crate::page::player::hand::FaultSource;
+use crate::page::player::drag::held::FaultSource;
 
 const UNFOLD: Text =
     Text::new("{} steps are folded here. Click to see them.", "这里折叠了 {} 步。点击查看。");
@@ -24,7 +24,7 @@ const UNFOLD: Text =
 /// A layer of the drawing, listed bottom to top. After the playhead, lines are dimmed strongly,
 /// texts slightly, and margins not at all.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Layer {
+pub(crate) enum Layer {
     Lines,
     Texts,
     Margins,

@@ -15,13 +15,13 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::TimelineProps;
 use super::layout::TimelineLayout;
 use super::target::TimelineTarget;
+use crate::page::player::PlayerMessage;
 use crate::page::player::menu::flight_of;
 use crate::page::player::menu::popover::MenuAnchor;
 use crate::page::player::selection::Selection;
-use crate::page::state::Act;
+use crate::page::widgets::context::send;
 
 /// The distance that a pointer must move before a click becomes a drag.
 const SLACK: f64 = 5.0;
@@ -68,7 +68,6 @@ pub(super) struct Gestures {
     grab: RefCell<Option<Drag>>,
     /// Whether the last press became a drag, in which case the click that follows is ignored.
     has_moved: Cell<bool>,
-    act: RefCell<Callback<Act>>,
     redraw: UseForceUpdateHandle,
 }
 
@@ -79,13 +78,12 @@ impl PartialEq for Gestures {
 }
 
 #[hook]
-pub(super) fn use_gestures(props: &TimelineProps) -> Rc<Gestures> {
+pub(super) fn use_gestures() -> Rc<Gestures> {
     let redraw = use_force_update();
     let gestures = use_memo((), |()| {
-        let (room, drawing, layout, anchor, pointed, grab, has_moved, act) = Default::default();
-        Gestures { room, drawing, layout, anchor, pointed, grab, has_moved, act, redraw }
+        let (room, drawing, layout, anchor, pointed, grab, has_moved) = Default::default();
+        Gestures { room, drawing, layout, anchor, pointed, grab, has_moved, redraw }
     });
-    gestures.act.replace(props.act.clone());
     use_effect_with(Rc::clone(&gestures), |gestures| {
         let (own, options) = (Rc::clone(gestures), EventListenerOptions::enable_prevent_default());
         let listen = |room: Element| {
@@ -100,11 +98,6 @@ pub(super) fn use_gestures(props: &TimelineProps) -> Rc<Gestures> {
 }
 
 impl Gestures {
-    fn emit(&self, act: Act) {
-        let send = self.act.borrow().clone();
-        send.emit(act);
-    }
-
     /// Returns the scene and the pointer's position in scene coordinates.
     fn point(&self, event: &MouseEvent) -> Option<(Rc<Scene>, f64, f64)> {
         let (scene, place) = (
@@ -215,7 +208,7 @@ impl Gestures {
             (Some(TimelineTarget::Axis), _) => {
                 let step = (scene.step_at(x).round() as usize).min(scene.position);
                 drop(held);
-                self.emit(Act::Drag(step));
+                send(PlayerMessage::Scrub(step));
             }
             (Some(TimelineTarget::Grip(_)), _) | (_, []) => self.redraw.force_update(),
             (_, [one]) => _ = self.set_zoom(scene.zoomed(1.0, one.from, one.to)),
@@ -245,16 +238,16 @@ impl Gestures {
         })
     }
 
-    /// Returns the act that delays a message, or `None` if the message is not in flight at the playhead.
-    fn delay(&self, number: u32, by: Span) -> Option<Act> {
+    /// Returns the message that delays a message, or `None` if the message is not in flight at the playhead.
+    fn delay(&self, number: u32, by: Span) -> Option<PlayerMessage> {
         let flight = flight_of(&self.layout.borrow().run()?.look(), number)?;
-        Some(Act::Give(vec![Instruction::Do(Action::Delay(flight.at, by))], None))
+        Some(PlayerMessage::Give(vec![Instruction::Do(Action::Delay(flight.at, by))], None))
     }
 
     pub(super) fn release(&self, event: &PointerEvent) {
         let delay = self.pulled().and_then(|pull| self.delay(pull.number, pull.delay()));
         self.cancel(event);
-        delay.into_iter().for_each(|act| self.emit(act));
+        delay.into_iter().for_each(send);
     }
 
     pub(super) fn cancel(&self, _: &PointerEvent) {
@@ -296,8 +289,8 @@ impl Gestures {
     }
 
     fn go(&self, step: usize, selection: Option<Selection>) {
-        self.emit(Act::Seek(step));
-        self.emit(Act::Select(selection));
+        send(PlayerMessage::Seek(step));
+        send(PlayerMessage::Select(selection));
     }
 
     fn choose(&self, target: TimelineTarget) -> Option<()> {

@@ -9,10 +9,10 @@ use faultline_pictures::key_moments::first_difference;
 use faultline_pictures::scene::{Focus, Frame, Lettering, Scene, Sight, Viewport, Zoom};
 use yew::Html;
 
+use super::comparison::RunComparison;
 use super::playhead::heading;
 use super::{ExplainedSteps, TimelineProps, spoken};
 use crate::page::player::run::Run;
-use crate::page::questions::comparison::RunComparison;
 
 /// The maximum number of steps that a forecast adds to the run.
 const FORESEEN: usize = 120;

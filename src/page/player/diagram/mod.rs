@@ -4,13 +4,14 @@
 //! draws the few things that follow each step.
 
 mod buttons;
+pub(crate) mod comparison;
 mod fault_ends;
-mod figure;
+pub(crate) mod figure;
 mod gestures;
 mod layout;
-mod playhead;
+pub(crate) mod playhead;
 pub(crate) mod shapes;
-mod size;
+pub(crate) mod size;
 mod spoken;
 mod target;
 #[cfg(test)]
@@ -24,20 +25,19 @@ use faultline_pictures::explanation::Explanation;
 use faultline_pictures::scene::Scene;
 use yew::prelude::*;
 
+use super::PlayerMessage;
 use super::menu::content::MenuSubject;
 use super::menu::view::MenuView;
 use super::run::Run;
 use super::selection::Selection;
-use crate::page::questions::comparison::RunComparison;
-use crate::page::state::Act;
+use crate::page::widgets::context::sender;
 use buttons::TimelineButtons;
+use comparison::RunComparison;
 use fault_ends::FaultEnds;
 use figure::{Figure, Layer};
 use gestures::{Gestures, use_gestures};
-pub(crate) use playhead::heading;
 use shapes::px;
-pub(crate) use shapes::tone;
-pub(crate) use size::use_size;
+use size::use_size;
 use spoken::SpokenSteps;
 
 const TITLE: Text = Text::new("Space-time diagram of the run", "本次运行的时空图");
@@ -51,7 +51,6 @@ pub(crate) struct TimelineProps {
     pub(crate) size: (i32, i32),
     /// Whether the timeline initially shows the whole run rather than the latest steps.
     pub(crate) fit: bool,
-    pub(crate) act: Callback<Act>,
     #[prop_or_default]
     pub(crate) selected: Option<Selection>,
     /// Whether this is the player's timeline, which has buttons and also shows recorded steps beyond the playhead.
@@ -97,7 +96,7 @@ thread_local! {
 
 #[component]
 pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
-    let gestures = use_gestures(props);
+    let gestures = use_gestures();
     let size = use_size(&gestures.room, props.size);
     let id = use_memo((), |()| format!("timeline{}", TIMELINES.replace(TIMELINES.get() + 1)));
     let laid = gestures.layout.borrow_mut().follow(props, size);
@@ -165,6 +164,6 @@ fn menu(props: &TimelineProps, gestures: &Gestures) -> Html {
     let anchor = gestures.anchor.borrow().clone();
     html! {
         <MenuView run={props.run.clone()} lang={props.lang} subject={MenuSubject::Selected(selected)} {anchor}
-            act={&props.act} close={props.act.reform(|()| Act::Select(None))} />
+            close={sender(|()| PlayerMessage::Select(None))} />
     }
 }

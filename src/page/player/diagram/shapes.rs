@@ -2,9 +2,10 @@
 
 use faultline_pictures::key_moments::KeyKind;
 use faultline_pictures::scene::Route;
-pub(crate) use faultline_pictures::scene::digits::tenths as px;
 use faultline_pictures::scene::labels::{Label, Rect};
 use yew::prelude::*;
+
+pub(crate) use faultline_pictures::scene::digits::tenths as px;
 
 type Point = (f64, f64);
 

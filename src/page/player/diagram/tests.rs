@@ -18,14 +18,7 @@ fn part(lesson: &str, number: usize) -> Run {
 
 fn laid_out(layout: &mut TimelineLayout, run: &Run) -> Rc<Scene> {
     let (run, size) = (run.clone(), (1095, 270));
-    let props = yew::props!(TimelineProps {
-        run,
-        lang: Lang::En,
-        size,
-        fit: true,
-        is_live: true,
-        act: Callback::noop()
-    });
+    let props = yew::props!(TimelineProps { run, lang: Lang::En, size, fit: true, is_live: true });
     layout.follow(&props, size).scene
 }
 
@@ -69,7 +62,6 @@ fn a_strip_takes_no_focus_but_opens_the_menu() {
             size,
             fit: false,
             selected: Some(Selection::Node(NodeId(1))),
-            act: Callback::noop(),
         }));
         let (strip, menu) = html.split_once("</svg>").unwrap();
         for class in ["rail", "fault", "wrong", "thumb", "slider"] {

@@ -1,6 +1,5 @@
 //! Inspect: one drawer beside the run, with a tab for each kind of detail.
 
-pub(crate) mod history;
 pub(crate) mod node;
 pub(crate) mod ring;
 pub(crate) mod rule;
@@ -11,9 +10,10 @@ pub(crate) mod view;
 use faultline_engine::words::{Lang, Text};
 use serde::{Deserialize, Serialize};
 
-use crate::page::player::view::laws::LAWS;
-use crate::page::player::view::steps::STEPS;
-use crate::page::state::State;
+use super::Player;
+use super::cx::PageCx;
+use super::view::laws::LAWS;
+use super::view::steps::STEPS;
 use node::NODE;
 
 pub(crate) const INSPECT: Text = Text::new("Inspect", "查看详情");
@@ -22,7 +22,7 @@ pub(crate) const SCRIPT: Text = Text::new("Script", "脚本");
 /// A tab of Inspect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum InspectTab {
+pub enum InspectTab {
     Steps,
     Laws,
     Node,
@@ -45,21 +45,23 @@ impl InspectTab {
     }
 }
 
-impl State {
+impl Player {
     /// Returns the visible tab. A lesson hides a tab that was opened outside the lessons, and a
     /// review hides all tabs.
-    pub(crate) fn inspected(&self) -> Option<InspectTab> {
-        let run = self.run();
-        if run.lesson_state().is_some() && !self.shows_tools || run.review_task().is_some() {
+    pub(crate) fn inspected(&self, cx: &PageCx) -> Option<InspectTab> {
+        let run = self.run(cx);
+        if run.lesson_state().is_some() && !cx.preferences.shows_tools
+            || run.review_task().is_some()
+        {
             return None;
         }
-        self.inspect_tab
+        cx.preferences.inspect_tab
     }
 
     /// Opens Inspect at a tab, or closes it.
-    pub(crate) fn inspect(&mut self, tab: Option<InspectTab>) {
-        self.shows_tools =
-            tab.is_some() && (self.shows_tools || self.run().lesson_state().is_some());
-        self.inspect_tab = tab;
+    pub(crate) fn inspect(&mut self, cx: &mut PageCx, tab: Option<InspectTab>) {
+        cx.preferences.shows_tools =
+            tab.is_some() && (cx.preferences.shows_tools || self.run(cx).lesson_state().is_some());
+        cx.preferences.inspect_tab = tab;
     }
 }

@@ -14,11 +14,10 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::rule::{Shelf, rule_that_ran};
+use crate::page::player::PlayerMessage;
 use crate::page::player::menu::FIRE_NOW;
 use crate::page::player::run::Run;
-use crate::page::player::selection::Selection;
-use crate::page::state::Act;
-use crate::page::widgets::on_click;
+use crate::page::widgets::context::{on_click, sender};
 
 const RUNS_AT: Text = Text::new("runs at {}×", "以 {} 倍速运行");
 const DUE_IN: Text = Text::new("in {}", "{}后");
@@ -45,15 +44,14 @@ pub(crate) struct InspectorProps {
     pub selected: Option<NodeId>,
     pub shelf: Shelf,
     pub lang: Lang,
-    pub act: Callback<Act>,
 }
 
 pub(crate) fn inspector(props: &InspectorProps) -> Html {
     let run = props.run.look();
     let names = run.world().names();
-    let choose = props.act.reform(|event: Event| {
+    let choose = sender(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        Act::Select(select.value().parse().ok().map(|at| Selection::Node(NodeId(at))))
+        PlayerMessage::InspectNode(NodeId(select.value().parse().unwrap_or(0)))
     });
     let option = |(at, name): (u8, &String)| {
         let chosen = props.selected == Some(NodeId(at));
@@ -173,7 +171,7 @@ fn line(lang: Lang, row: &Row, change: Option<&Change>, at_risk: bool) -> Html {
 fn timers(props: &InspectorProps, node: NodeId, view: &NodeView) -> Html {
     let timer = |timer: &TimerView| {
         let instruction = Instruction::Fire { node, timer: timer.name.clone() };
-        let fire = on_click(&props.act, Act::Give(vec![instruction], None));
+        let fire = on_click(PlayerMessage::Give(vec![instruction], None));
         let title = narrate::phrase(props.lang, &timer.title);
         html! {
             <li>

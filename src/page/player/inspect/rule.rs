@@ -8,10 +8,10 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use yew::prelude::*;
 
-use crate::page::places::code::own;
-use crate::page::player::inspect::sources::Sources;
-use crate::page::player::inspect::tokens::{self, Kind};
-use crate::page::shell::view::texts::fetch;
+use super::sources::Sources;
+use super::tokens::{self, Kind};
+use crate::page::player::own_code;
+use crate::page::widgets::browser::fetch;
 use crate::page::widgets::busy;
 
 const RULE_AT: Text = Text::new("{}, line {}", "{} 第 {} 行");
@@ -109,7 +109,7 @@ pub(crate) fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
 
 /// Returns the line of the user's own program that the current step ran, if any.
 fn own_line(run: &Timeline) -> Option<String> {
-    let line = own::line_of(run, run.position())?;
+    let line = own_code::line_of(run, run.position())?;
     Some(run.setup().settings.program()?.line(line).to_owned())
 }
 

@@ -117,7 +117,7 @@ pub(crate) mod tests {
 
     #[test]
     fn every_rule_that_runs_stands_in_its_file() {
-        let mut run = crate::page::shell::opening::first();
+        let mut run = crate::page::player::opening::first();
         run.play(faultline_engine::Until::Quiet).unwrap();
         let runs = sweep(faultline_lessons::scripts::BUILT_IN);
         let runs = runs.map(|script| Script::parse(script.text).unwrap().play().timeline);

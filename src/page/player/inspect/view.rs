@@ -5,22 +5,19 @@ use faultline_engine::words::Text;
 use faultline_kernel::NodeId;
 use yew::prelude::*;
 
-use super::history::HistoryTab;
+use super::node::{InspectorProps, inspector};
+use super::rule::Shelf;
 use super::{INSPECT, InspectTab, SCRIPT};
-use crate::page::player::inspect::node::{InspectorProps, inspector};
-use crate::page::player::inspect::rule::Shelf;
+use crate::page::base::message::PageMessage;
+use crate::page::base::section::Editor;
 use crate::page::player::view::board::BoardProps;
 use crate::page::player::view::laws::laws;
 use crate::page::player::view::steps::{List, steps};
-use crate::page::questions::row::{questions, to_search, to_settings};
-use crate::page::shell::scripts;
-use crate::page::shell::view::share::Copied;
-use crate::page::state::message::Message;
-use crate::page::state::{Act, Dialog, State};
-use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::player::{Player, PlayerMessage, scripts};
+use crate::page::widgets::context::{on_click, sender, use_lang};
 use crate::page::widgets::focus::focus_without_scrolling;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::on_click;
+use crate::page::widgets::sharing::Copied;
 
 const COPY: Text = Text::new("Copy the script", "复制脚本");
 const CLOSE: Text = Text::new("Close Inspect", "关闭详情");
@@ -28,35 +25,30 @@ const EDIT: Text = Text::new("Edit in Your code", "在“你的代码”中编�
 
 #[inline(never)]
 pub(crate) fn drawer(
-    state: &State,
+    player: &Player,
     tab: InspectTab,
     facts: &BoardProps,
     list: &List,
     shelf: &Shelf,
+    tools: Html,
+    history: Html,
 ) -> Html {
-    let (run, lang, act) = (facts.run.clone(), facts.lang, facts.act.clone());
+    let (run, lang) = (facts.run.clone(), facts.lang);
     let content = match tab {
         InspectTab::Steps => steps(facts, list),
         InspectTab::Laws => laws(facts),
         InspectTab::Node => inspector(&InspectorProps {
             run,
-            selected: state.node.or_else(|| acting_node(facts)),
+            selected: player.node().or_else(|| acting_node(facts)),
             shelf: shelf.clone(),
             lang,
-            act: without_menu(act),
         }),
-        InspectTab::History => html! { <HistoryTab {run} is_playing={state.playing} /> },
+        InspectTab::History => history,
         InspectTab::Script => script(facts),
     };
     html! {
         <section class="drawer" aria-label={INSPECT.say(lang)}>
-            if state.run().lesson_state().is_some() && state.comparison.is_none() {
-                <div class="lesson-tools">
-                    { questions(state, &facts.act) }
-                    { to_search(lang, &facts.act, None) }
-                    { to_settings(lang, &facts.act) }
-                </div>
-            }
+            { tools }
             <InspectTabs open={tab} />
             <div id="inspected" role="tabpanel" tabindex="0" aria-label={tab.title(lang)}>{ content }</div>
         </section>
@@ -68,20 +60,12 @@ fn acting_node(facts: &BoardProps) -> Option<NodeId> {
     run.index().node(run.position())
 }
 
-/// Lets the Node tab select a machine without opening its menu.
-fn without_menu(act: Callback<Act>) -> Callback<Act> {
-    Callback::from(move |chosen| {
-        act.emit(chosen);
-        act.emit(Act::Select(None));
-    })
-}
-
-fn script(BoardProps { run, lang, act }: &BoardProps) -> Html {
+fn script(BoardProps { run, lang }: &BoardProps) -> Html {
     let text = Script::for_editing(scripts::shared(run).0);
     html! {
         <div class="run-script">
             <div class="buttons-row">
-                <button type="button" name="edit" onclick={on_click(act, Act::Dialog(Some(Dialog::Script)))}>{ EDIT.say(*lang) }</button>
+                <button type="button" name="edit" onclick={on_click(PageMessage::Edit(Editor::Script))}>{ EDIT.say(*lang) }</button>
                 <Copied id="run-script" title={SCRIPT.say(*lang)} button={COPY.say(*lang)} text={text.clone()} is_hidden=true />
             </div>
             <pre>{ text }</pre>
@@ -98,8 +82,8 @@ struct InspectTabsProps {
 /// while a tab has the focus.
 #[component]
 fn InspectTabs(&InspectTabsProps { open }: &InspectTabsProps) -> Html {
-    let (lang, send) = (use_lang(), use_send());
-    let choose = |tab| send.reform(move |_: MouseEvent| Message::Inspect(tab));
+    let lang = use_lang();
+    let choose = |tab| sender(move |_: MouseEvent| PlayerMessage::Inspect(tab));
     html! {
         <div class="tabs">
             <div role="tablist" aria-label={INSPECT.say(lang)}>

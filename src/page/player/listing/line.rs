@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::rows::{Badge, Change, Row};
 use super::why_marks::FigureNumber;
-use crate::page::player::diagram::tone;
+use crate::page::player::diagram::shapes::tone;
 use crate::page::player::inspect::rule::token;
 use crate::page::player::inspect::tokens::{Syntax, tokens_in};
 use crate::page::widgets::context::use_lang;

@@ -5,12 +5,10 @@
 
 mod excerpt;
 mod line;
-mod panel;
+pub(crate) mod panel;
+pub(crate) mod printed_code;
 mod rows;
 mod scroll;
 #[cfg(test)]
 mod tests;
-mod why_marks;
-
-pub(crate) use panel::CodePanel;
-pub(crate) use why_marks::WhyMarks;
+pub(crate) mod why_marks;

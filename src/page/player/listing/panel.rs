@@ -16,22 +16,21 @@ use faultline_protocols::simulation::Health;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::excerpt;
 use super::line::CodeLine;
 use super::rows::{ListingTracker, Row, Rows};
 use super::scroll::{move_focus, scroll_to, scroll_to_guilty};
-use super::{WhyMarks, excerpt};
-use crate::page::places::code::CodeMessage;
-use crate::page::places::learn::review::ReviewMessage;
-use crate::page::player::diagram::use_size;
+use super::why_marks::WhyMarks;
+use crate::page::base::message::PageMessage;
+use crate::page::player::PlayerMessage;
+use crate::page::player::diagram::size::use_size;
 use crate::page::player::inspect::rule::{rule_that_ran, use_sources};
 use crate::page::player::inspect::tokens::Syntax;
 use crate::page::player::run::Run;
-use crate::page::state::Act;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::{use_act, use_lang, use_send};
+use crate::page::widgets::busy;
+use crate::page::widgets::context::{on_click, send, sender, use_lang};
 use crate::page::widgets::modal::Modal;
 use crate::page::widgets::named::coloured;
-use crate::page::widgets::{busy, on_click};
 
 const CODE: Text = Text::new("The code", "代码");
 const GUILTY: Text = Text::new("Where it goes wrong", "问题出在这里");
@@ -108,22 +107,22 @@ impl PanelState {
 
 #[component]
 pub(crate) fn CodePanel(PanelProps { run, why, is_mistake_only, excerpt }: &PanelProps) -> Html {
-    let (lang, act, send) = (use_lang(), use_act(), use_send());
+    let lang = use_lang();
     let kept = use_mut_ref(|| PanelState {
         follower: ListingTracker::new(run),
         run: run.clone(),
         selected: None,
     });
-    let edit = send.reform(|_| Message::Code(CodeMessage::EditTwin));
+    let edit = sender(|_| PageMessage::EditTwin);
     let is_marking = run.review_task() == Some(ReviewTask::Mark);
-    let on_select = use_callback((send, is_marking), {
+    let on_select = use_callback(is_marking, {
         let kept = kept.clone();
-        move |line, (send, is_marking)| {
+        move |line, is_marking| {
             if *is_marking {
-                return send.emit(Message::Review(ReviewMessage::Mark(line)));
+                return send(PlayerMessage::MarkLine(line));
             }
             let step = kept.borrow_mut().select(line);
-            send.emit(Message::GoToStep(step));
+            send(PlayerMessage::GoToStep(step));
         }
     });
     let is_open = use_state_eq(|| false);
@@ -161,7 +160,7 @@ pub(crate) fn CodePanel(PanelProps { run, why, is_mistake_only, excerpt }: &Pane
             <CodeLine {id} text={line.text(lang)} number={line.number} {syntax} {row} {is_marking}
                 is_current={current == id}
                 on_select={is_selectable.then(|| on_select.clone())}
-                menu={selected.map(|selected| menu(lang, &timeline, selected, &on_select, &act))} />
+                menu={selected.map(|selected| menu(lang, &timeline, selected, &on_select))} />
         }
     };
     if let (true, Some((guilty, _))) = (*is_mistake_only, why.guilty) {
@@ -292,13 +291,7 @@ fn settings(lang: Lang, listings: &Listings) -> Option<Html> {
 }
 
 /// Draws the faults for the machine that has just run the selected line.
-fn menu(
-    lang: Lang,
-    run: &Timeline,
-    selected: &Selected,
-    select: &Callback<LineId>,
-    act: &Callback<Act>,
-) -> Html {
+fn menu(lang: Lang, run: &Timeline, selected: &Selected, select: &Callback<LineId>) -> Html {
     let node = if selected.is_reached { run.index().node(selected.step) } else { None };
     let Some(node) = node else {
         return html! { <p class="line-menu" role="status">{ NEVER.say(lang) }</p> };
@@ -306,19 +299,22 @@ fn menu(
     let (line, world) = (selected.line, run.world());
     let is_up = world.health(node) == Some(Health::Up);
     let faults = if is_up { Vec::from(faults(node)) } else { Vec::new() };
-    let (step, act_in_turn) = (selected.step, act.clone());
+    let step = selected.step;
     let sends =
         run.record(step).is_some_and(|record| record.rule.is_some() && !record.sent.is_empty())
             && run.branch().log()[step - 1].by == By::Director;
     let crash_early = move |_| {
-        let crash = Act::Give(vec![Instruction::Do(Action::CrashSending { node, sends: 0 })], None);
-        [Act::Seek(step - 1), crash, Act::Step].into_iter().for_each(|act| act_in_turn.emit(act));
+        let crash = PlayerMessage::Give(
+            vec![Instruction::Do(Action::CrashSending { node, sends: 0 })],
+            None,
+        );
+        [PlayerMessage::Seek(step - 1), crash, PlayerMessage::Step].into_iter().for_each(send);
     };
     html! {
         <p class="line-menu">
             { coloured(world, &world.names()[node.index()]) }
             for (label, action, lasts) in faults {
-                <button type="button" onclick={on_click(act, Act::Give(vec![Instruction::Do(action)], lasts))}>
+                <button type="button" onclick={on_click(PlayerMessage::Give(vec![Instruction::Do(action)], lasts))}>
                     { fill(label.say(lang), &[duration(A_WHILE)]) }
                 </button>
             }

@@ -5,8 +5,8 @@ use faultline_lessons::listings::LineId;
 use faultline_pictures::explanation::Explanation;
 use faultline_protocols::simulation::Health;
 
-use super::WhyMarks;
 use super::rows::{Change, ListingTracker, Row};
+use super::why_marks::WhyMarks;
 use crate::page::player::run::Run;
 
 struct LessonWithCode {

@@ -9,7 +9,7 @@ use faultline_pictures::stage::Icon;
 use faultline_protocols::simulation::Health;
 
 use super::{DELIVER_NOW, FaultMenu, MenuChoice, flight_of};
-use crate::page::player::hand::goal::how_to_place;
+use crate::page::player::drag::goal::how_to_place;
 use crate::page::player::selection::Selection;
 
 /// The thing whose faults a menu offers.

@@ -17,9 +17,9 @@ use faultline_pictures::scene::duration;
 use faultline_pictures::stage::Icon;
 use faultline_protocols::simulation::{FlightView, Health};
 
+use super::PlayerMessage;
+use super::free_play::cluster;
 use super::run::Run;
-use crate::page::places::playground::cluster;
-use crate::page::state::Act;
 
 const TIME_OUT: Text = Text::new("Time out now", "立即超时");
 const RESTART: Text = Text::new("Restart {}", "重启 {}");
@@ -36,7 +36,7 @@ const JUMP: Span = Span::s(10);
 pub(crate) struct MenuChoice {
     pub(crate) icon: Icon,
     pub(crate) text: String,
-    pub(crate) act: Act,
+    pub(crate) message: PlayerMessage,
     /// The step after which the choice applies, or `None` for the playhead.
     step: Option<usize>,
     /// Whether the fault uses the duration that is chosen in the menu.
@@ -45,23 +45,24 @@ pub(crate) struct MenuChoice {
 
 impl MenuChoice {
     pub(crate) fn new(icon: Icon, text: impl Into<String>, actions: &[Action]) -> MenuChoice {
-        let act = Act::Give(actions.iter().copied().map(Instruction::Do).collect(), None);
-        MenuChoice::of_act(icon, text.into(), act)
+        let message =
+            PlayerMessage::Give(actions.iter().copied().map(Instruction::Do).collect(), None);
+        MenuChoice::of_message(icon, text.into(), message)
     }
 
-    pub(crate) fn of_act(icon: Icon, text: String, act: Act) -> MenuChoice {
-        MenuChoice { icon, text, act, step: None, is_timed: false }
+    pub(crate) fn of_message(icon: Icon, text: String, message: PlayerMessage) -> MenuChoice {
+        MenuChoice { icon, text, message, step: None, is_timed: false }
     }
 
     fn after(self, step: usize) -> MenuChoice {
         MenuChoice { step: Some(step), ..self }
     }
 
-    /// Lists the acts that make this choice while the playhead is at `here`.
-    fn acts(&self, here: usize) -> Vec<Act> {
+    /// Lists the messages that make this choice while the playhead is at `here`.
+    fn messages(&self, here: usize) -> Vec<PlayerMessage> {
         match self.step {
-            Some(step) if step != here => vec![Act::Seek(step), self.act.clone()],
-            _ => vec![self.act.clone()],
+            Some(step) if step != here => vec![PlayerMessage::Seek(step), self.message.clone()],
+            _ => vec![self.message.clone()],
         }
     }
 }
@@ -100,12 +101,12 @@ impl FaultMenu<'_> {
         }
     }
 
-    /// Returns the act that cuts these links, unless all are cut.
-    pub(crate) fn cut(&self, links: impl Iterator<Item = Cut>) -> Option<Act> {
+    /// Returns the message that cuts these links, unless all are cut.
+    pub(crate) fn cut(&self, links: impl Iterator<Item = Cut>) -> Option<PlayerMessage> {
         let cut = self.run.look().world().cuts();
         let whole = links.filter(|link| !cut.contains(link));
         let cuts: Vec<_> = whole.map(|(from, to)| Instruction::Do(Action::Cut(from, to))).collect();
-        (!cuts.is_empty()).then_some(Act::Give(cuts, None))
+        (!cuts.is_empty()).then_some(PlayerMessage::Give(cuts, None))
     }
 
     fn reconnect(&self, partition: &Partition) -> MenuChoice {
@@ -120,9 +121,10 @@ impl FaultMenu<'_> {
         let crash = one(Icon::POWER, words::CRASH, Action::Crash { node, keep: 0 });
         let mut choices = match world.health(node) {
             Some(Health::Up) => {
-                let act = Act::Give(vec![Instruction::Do(Action::Pause(node))], Some(lasts));
+                let message =
+                    PlayerMessage::Give(vec![Instruction::Do(Action::Pause(node))], Some(lasts));
                 let timed = MenuChoice {
-                    act,
+                    message,
                     is_timed: true,
                     ..self.choice(Icon::CLOCK, words::PAUSE_FOR, &duration(lasts), &[])
                 };
@@ -139,14 +141,16 @@ impl FaultMenu<'_> {
         choices.extend(self.for_lesson(node));
         let partition = Partition::around(node, &world.machines());
         choices.push(match self.cut(partition.cuts()) {
-            Some(act) => MenuChoice { act, ..self.choice(Icon::SCISSORS, words::CUT_OFF, "", &[]) },
+            Some(message) => {
+                MenuChoice { message, ..self.choice(Icon::SCISSORS, words::CUT_OFF, "", &[]) }
+            }
             None => self.reconnect(&partition),
         });
         // Offer to fire a replica's election timeout.
         let timers = cluster::time_out(world, node);
         if world.health(node) == Some(Health::Up) && !timers.is_empty() {
             choices.push(MenuChoice {
-                act: Act::Give(timers, None),
+                message: PlayerMessage::Give(timers, None),
                 ..self.choice(Icon::CLOCK, TIME_OUT, "", &[])
             });
         }
@@ -263,7 +267,7 @@ impl FaultMenu<'_> {
                 &narrate::phrase(self.lang, &timer.title),
             );
             let fire = Instruction::Fire { node, timer: timer.name };
-            MenuChoice::of_act(Icon::CLOCK, text, Act::Give(vec![fire], None))
+            MenuChoice::of_message(Icon::CLOCK, text, PlayerMessage::Give(vec![fire], None))
         });
         choices.collect()
     }

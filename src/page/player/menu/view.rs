@@ -11,10 +11,9 @@ use super::content::{MenuContent, MenuSubject};
 use super::lengths::Timers;
 use super::popover::{MenuAnchor, Popover};
 use super::{FaultMenu, MenuChoice};
+use crate::page::player::PlayerMessage;
 use crate::page::player::run::Run;
-use crate::page::state::Act;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::Shell;
+use crate::page::widgets::context::send;
 
 #[derive(Properties, PartialEq)]
 pub(in crate::page) struct MenuViewProps {
@@ -22,7 +21,6 @@ pub(in crate::page) struct MenuViewProps {
     pub(in crate::page) lang: Lang,
     pub(in crate::page) subject: MenuSubject,
     pub(in crate::page) anchor: Option<MenuAnchor>,
-    pub(in crate::page) act: Callback<Act>,
     /// The callback that closes the menu. It runs on dismissal, and before a choice is carried out.
     pub(in crate::page) close: Callback<()>,
     /// The run's longest timer, if the picture knows it already.
@@ -46,7 +44,7 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
         let nodes: Vec<_> = run.world().world().node_ids().collect();
         menu.a_while(props.longest_timer.unwrap_or_else(|| Timers::of(&run, &nodes).longest()))
     });
-    let send = use_context::<Shell>().map(|shell| shell.send);
+
     let shows_rare = use_state(|| false);
     // Memoise the content, because the stage draws many frames for each step.
     let inputs = (props.run.clone(), lang, props.subject.clone(), *length, *shows_rare);
@@ -62,7 +60,7 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
         return Html::default();
     };
     let is_spent = Rc::default();
-    let button = |choice| button(props, choice, &is_spent, &send);
+    let button = |choice| button(props, choice, &is_spent);
     let usual: Vec<_> = props.lesson_move.iter().chain(usual).collect();
     let buttons = |is_timed: bool| {
         let choices = usual.iter().filter(|choice| choice.is_timed == is_timed);
@@ -101,31 +99,26 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
 /// Draws the button of a choice. Among buttons that share `is_spent`, only the first click counts:
 /// a message is identified by its queue position, which may belong to another message after that
 /// click.
-fn button(
-    props: &MenuViewProps,
-    choice: &MenuChoice,
-    is_spent: &Rc<Cell<bool>>,
-    send: &Option<Callback<Message>>,
-) -> Html {
-    let acts = choice.acts(props.run.look().position());
-    let is_asked = match (&acts[..], props.run.lesson_state()) {
-        ([Act::Give(gesture, lasts)], Some(lesson_state)) => {
+fn button(props: &MenuViewProps, choice: &MenuChoice, is_spent: &Rc<Cell<bool>>) -> Html {
+    let messages = choice.messages(props.run.look().position());
+    let is_asked = match (&messages[..], props.run.lesson_state()) {
+        ([PlayerMessage::Give(gesture, lasts)], Some(lesson_state)) => {
             lesson_state.is_solved_by(gesture, *lasts)
         }
         _ => false,
     };
-    let (act, close, is_spent) = (props.act.clone(), props.close.clone(), Rc::clone(is_spent));
+    let (close, is_spent) = (props.close.clone(), Rc::clone(is_spent));
     // On the timeline the user has chosen the moment, so only the stage's menu may move a fault.
-    let send = send.clone().filter(|_| props.is_on_stage);
+    let is_on_stage = props.is_on_stage;
     let onclick = move |event: MouseEvent| {
         // Ignore the second click of a double click on More, which may land on a choice as the menu grows.
         if event.detail() != 2 && !is_spent.replace(true) {
             close.emit(());
-            match (&acts[..], &send) {
-                ([Act::Give(gesture, lasts)], Some(send)) => {
-                    send.emit(Message::PutFault(gesture.clone(), *lasts))
+            match (&messages[..], is_on_stage) {
+                ([PlayerMessage::Give(gesture, lasts)], true) => {
+                    send(PlayerMessage::PutFault(gesture.clone(), *lasts))
                 }
-                _ => acts.iter().for_each(|next| act.emit(next.clone())),
+                _ => messages.iter().for_each(|next| send(next.clone())),
             }
         }
     };

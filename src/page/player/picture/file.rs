@@ -10,10 +10,10 @@ use faultline_pictures::explanation::Explanation;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 
-use super::{inline, poster};
+use super::inline;
+use super::poster::poster;
 use crate::page::player::diagram::{TimelineProps, TimelineView};
 use crate::page::player::run::Run;
-use crate::page::questions::weak_spots;
 use crate::page::widgets::written;
 
 /// The picture's width in pixels. The height follows from the number of lanes.
@@ -26,12 +26,11 @@ pub(crate) fn of(timeline: Timeline, lang: Lang) -> String {
         lang,
         size: (WIDTH, 0),
         fit: true,
-        act: Callback::noop(),
     })))
 }
 
 pub(crate) fn of_weak_spots(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> String {
-    drawn(weak_spots::poster::poster(plan, map, lang))
+    drawn(crate::page::player::spots::poster::poster(plan, map, lang))
 }
 
 pub(crate) fn of_explanation(run: &Timeline, explanation: Explanation, lang: Lang) -> String {

@@ -4,12 +4,9 @@
 mod file;
 #[cfg(not(target_arch = "wasm32"))]
 mod inline;
-mod poster;
+pub(crate) mod poster;
 #[cfg(not(target_arch = "wasm32"))]
 mod selector;
 
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use file::of;
-#[cfg(not(target_arch = "wasm32"))]
-pub(crate) use file::{of_explanation, of_weak_spots};
-pub(crate) use poster::poster;
+pub(crate) use file::{of, of_explanation, of_weak_spots};

@@ -7,13 +7,14 @@ use faultline_protocols::settings::{Choice, Settings, Switch, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::page::places::playground::view::faults::UNDO;
-use crate::page::player::settings::NumberSlider;
-use crate::page::player::settings::numbers::numbers;
+use super::NumberSlider;
+use super::numbers::numbers;
+use crate::page::base::choices::Dialog;
+use crate::page::base::message::PageMessage;
+use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::player::view::board::BoardProps;
-use crate::page::state::{Act, Dialog, PlayAct};
-use crate::page::widgets::context::{use_act, use_lang};
-use crate::page::widgets::on_click;
+use crate::page::player::view::transport::UNDO;
+use crate::page::widgets::context::{on_click, send, sender, use_lang};
 
 const HOW: Text = Text::new(
     "Drag a slider, and the run follows. Its colours show how each value ends under the same faults.",
@@ -37,16 +38,16 @@ pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
     let run = props.run.look();
     let setup = run.setup();
     let switches = setup.settings.knobs().switches;
-    let choose = props.act.reform(|event: Event| {
+    let choose = sender(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        Act::Protocol(select.value())
+        FreePlayMessage::Protocol(select.value())
     });
     html! {
         <div class="settings">
             // Use `aria-disabled`: a disabled button would lose the focus, and Escape would no
             // longer reach the dialog.
             <button type="button" class="undo" aria-disabled={(!props.run.can_undo()).to_string()}
-                onclick={on_click(&props.act, Act::Play(PlayAct::Undo))}>{ UNDO.say(props.lang) }</button>
+                onclick={on_click(FreePlayMessage::Undo)}>{ UNDO.say(props.lang) }</button>
             <label class="field">
                 <span>{ PROTOCOL.say(props.lang) }</span>
                 <select onchange={choose}>
@@ -68,7 +69,7 @@ pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
             { for switches.iter().map(|switch| choice(props, &setup.settings, switch)) }
             <Seed seed={setup.seed} />
             <p class="buttons-row">
-                <button type="button" class="link" onclick={on_click(&props.act, Act::Dialog(Some(Dialog::Limits)))}>{ NOT_MODELLED.say(props.lang) }</button>
+                <button type="button" class="link" onclick={on_click(PageMessage::Dialog(Some(Dialog::Limits)))}>{ NOT_MODELLED.say(props.lang) }</button>
             </p>
         </div>
     }
@@ -81,7 +82,7 @@ fn choice(props: &BoardProps, settings: &Settings, switch: &'static Switch) -> H
     let value = |value: &'static Choice| {
         let is_mistake = tells && value.is_mistake;
         let chosen = now == Some(Value::Choice(value));
-        let set = props.act.reform(move |_: Event| Act::Set(switch.name, value.name.to_owned()));
+        let set = sender(move |_: Event| FreePlayMessage::Set(switch.name, value.name.to_owned()));
         html! {
             <label class={classes!(chosen.then_some("chosen"), is_mistake.then_some("mistake"))}>
                 <input type="radio" name={switch.name} value={value.name} checked={chosen} onchange={set} />
@@ -117,16 +118,16 @@ struct SeedProps {
 
 #[component]
 fn Seed(props: &SeedProps) -> Html {
-    let (lang, act) = (use_lang(), use_act());
+    let lang = use_lang();
     let wrong = use_state(|| false);
     let set = {
-        let (act, wrong) = (act.clone(), wrong.clone());
+        let wrong = wrong.clone();
         Callback::from(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
             let seed = input.value().trim().parse();
             wrong.set(seed.is_err());
             if let Ok(seed) = seed {
-                act.emit(Act::Seed(seed));
+                send(FreePlayMessage::Seed(seed));
             }
         })
     };
@@ -137,7 +138,7 @@ fn Seed(props: &SeedProps) -> Html {
             <span class="with-button">
                 <input id="set-seed" type="text" inputmode="text" autocomplete="off" value={seed.to_string()}
                     onchange={set} aria-describedby="hint-seed" aria-invalid={wrong.to_string()} />
-                <button type="button" onclick={on_click(&act, Act::NextSeed)}>{ RESEED.say(lang) }</button>
+                <button type="button" onclick={on_click(FreePlayMessage::NextSeed)}>{ RESEED.say(lang) }</button>
             </span>
             <small id="hint-seed" class={classes!(wrong.then_some("wrong"))}>
                 { if *wrong { SEED_BAD.say(lang) } else { SEED_GLOSS.say(lang) } }

@@ -14,22 +14,21 @@ use faultline_engine::replay::interference::Interference;
 use faultline_engine::words::Lang;
 use faultline_engine::{Instruction, RunFault, Timeline};
 use faultline_kernel::Action;
-use faultline_lab::tracks::{SweptRun, Track, TrackReport, TracksAsk};
+use faultline_lab::message::{FromWorker, Topic};
+use faultline_lab::tracks::{SweptRun, Track, TracksAsk};
 
+use super::cx::PageCx;
 use super::run::Run;
-use crate::page::places::playground;
-use crate::page::shell::scripts;
-use crate::page::state::{Dialog, State};
+use super::{Player, free_play, scripts};
+use crate::page::base::choices::Dialog;
+use crate::page::base::jobs::{Job, Jobs, WorkerNews};
 
 /// The sliders, which exist while Settings is open.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Sliders {
     /// The sliders for the faults' lengths, followed by the sliders for the protocol's numeric settings.
-    pub(crate) all: Vec<NumberSlider>,
-    /// The latest request to the worker, which supersedes all earlier requests. `view::worker` sends it.
-    pub(crate) request: Option<Rc<str>>,
-    /// The number of the latest request. Reports with any other number are stale.
-    number: u32,
+    all: Vec<NumberSlider>,
+    job: Option<Job>,
     /// The language, setup and faults that the tracks were asked for.
     asked_for: Option<(Lang, (Setup, Vec<Interference>))>,
     slide: Option<Slide>,
@@ -63,7 +62,7 @@ struct Slide {
 
 /// A new value for the slider with this id.
 #[derive(Clone, PartialEq)]
-pub(crate) struct SliderMove {
+pub struct SliderMove {
     slider: String,
     value: u64,
     /// Whether the thumb is still held. No track changes until it is let go.
@@ -71,45 +70,32 @@ pub(crate) struct SliderMove {
 }
 
 impl Sliders {
-    pub(crate) fn receive(&mut self, report: TrackReport) {
-        let awaits = |slider: &&mut NumberSlider| slider.awaited_sweep == Some(report.sweep);
-        if report.number == self.number
-            && let Some(slider) = self.all.iter_mut().find(awaits)
-        {
-            slider.most = report.track.reach;
-            slider.track = Some(Rc::new(report.track));
-            slider.awaited_sweep = None;
-        }
-    }
-
-    /// Stops waiting for a worker that has failed. The sliders work without their tracks.
-    pub(crate) fn fail(&mut self) {
-        for slider in &mut self.all {
-            if slider.awaited_sweep.take().is_some() {
-                slider.track = None;
+    pub(super) fn receive(&mut self, news: WorkerNews) {
+        for slider in self.all.iter_mut().filter(|slider| slider.awaited_sweep.is_some()) {
+            match news {
+                Some(FromWorker::Track(report))
+                    if self.job.is_some_and(|job| job.number == report.number)
+                        && slider.awaited_sweep == Some(report.sweep) =>
+                {
+                    slider.most = report.track.reach;
+                    (slider.track, slider.awaited_sweep) =
+                        (Some(Rc::new(report.track.clone())), None);
+                }
+                // The sliders work without their tracks.
+                None => (slider.track, slider.awaited_sweep) = (None, None),
+                Some(_) => {}
             }
         }
     }
 
-    /// Sends the request of a slider outside Settings, and returns its number.
-    pub(crate) fn ask(&mut self, write: impl FnOnce(u32) -> String) -> u32 {
-        self.number += 1;
-        self.request = Some(write(self.number).into());
-        self.number
+    fn stop_worker(&mut self, jobs: &mut Jobs) {
+        self.asked_for = None;
+        jobs.cancel(self.job.take());
     }
 
-    /// Cancels the request with `number`, unless a newer request has replaced it.
-    pub(crate) fn cancel(&mut self, number: u32) {
-        if number == self.number {
-            self.ask(|_| TracksAsk::nothing());
-        }
-    }
-
-    fn stop_worker(&mut self) {
-        if self.asked_for.take().is_some() {
-            self.number += 1;
-            self.request = Some(TracksAsk::nothing().into());
-        }
+    pub(super) fn close(&mut self, jobs: &mut Jobs) {
+        self.stop_worker(jobs);
+        *self = Sliders::default();
     }
 
     /// Rebuilds the sliders for a new run. The slider whose move produced the run keeps its index,
@@ -132,13 +118,13 @@ impl Sliders {
             });
         }
         let Some(slide) = &self.slide else { return };
-        let Some(place) = old.iter().position(|slider| slider.id == slide.slider) else { return };
-        let mut moved = old[place].clone();
+        let Some(index) = old.iter().position(|slider| slider.id == slide.slider) else { return };
+        let mut moved = old[index].clone();
         let renewed = self.all.extract_if(.., |slider| slider.id == moved.id).next();
         if moved.awaited_sweep.is_some() || moved.value > moved.most {
             moved.awaited_sweep = renewed.and_then(|renewed| renewed.awaited_sweep);
         }
-        self.all.insert(place.min(self.all.len()), moved);
+        self.all.insert(index.min(self.all.len()), moved);
     }
 }
 
@@ -167,43 +153,51 @@ fn slider_id(earlier: &[Sweep], sweep: &Sweep) -> String {
     }
 }
 
-impl State {
+impl Player {
     /// Keeps the sliders in step with the run while Settings is open, and asks for their tracks.
-    pub(crate) fn renew_sliders(&mut self) {
-        if self.dialog == Some(Dialog::Settings) {
-            return self.ask_for_tracks();
+    pub(crate) fn renew_sliders(&mut self, cx: &mut PageCx) {
+        if cx.dialog == Some(Dialog::Settings) {
+            return self.ask_for_tracks(cx);
         }
-        self.sliders.stop_worker();
-        self.sliders.slide = None;
-        self.sliders.all.clear();
+        self.sliders.close(&mut cx.jobs);
+    }
+
+    pub(crate) fn sliders(&self) -> &[NumberSlider] {
+        &self.sliders.all
     }
 
     #[inline(never)]
-    fn ask_for_tracks(&mut self) {
-        let run = self.run().clone();
+    fn ask_for_tracks(&mut self, cx: &mut PageCx) {
+        let run = self.run(cx).clone();
         let sliders = &mut self.sliders;
         sliders.slide.take_if(|slide| !slide.run.is(&run));
         if sliders.slide.as_ref().is_some_and(|slide| slide.is_held) {
-            return sliders.stop_worker();
+            return sliders.stop_worker(&mut cx.jobs);
         }
-        let wanted = Some((self.lang, playground::course(&run.look())));
+        let wanted = Some((cx.lang(), free_play::course(&run.look())));
         if sliders.asked_for == wanted {
             return;
         }
         sliders.asked_for = wanted;
-        sliders.number += 1;
+
         let script = run.survey(|timeline| scripts::whole(timeline));
         let Some(swept) = SweptRun::of(&script) else { return sliders.all.clear() };
         let language = swept.run.setup().entry.knobs.language();
         sliders.renew(swept);
-        let sweeps = sliders.all.iter().filter_map(|slider| slider.awaited_sweep).collect();
-        let request = TracksAsk::tracks(sliders.number, self.lang, script, language, sweeps);
-        sliders.request = Some(request.into());
+        let sweeps = Vec::from_iter(sliders.all.iter().filter_map(|slider| slider.awaited_sweep));
+        let lang = cx.lang();
+        let write =
+            |number| TracksAsk::tracks(number, lang, script.clone(), language, sweeps.clone());
+        sliders.job = Some(cx.jobs.start(Topic::Tracks, &write));
     }
 
     /// Shows the end of the run with a slider's new value.
     #[inline(never)]
-    pub(crate) fn move_slider(&mut self, SliderMove { slider: id, value, is_held }: SliderMove) {
+    pub(crate) fn move_slider(
+        &mut self,
+        cx: &mut PageCx,
+        SliderMove { slider: id, value, is_held }: SliderMove,
+    ) {
         let Some(slider) = self.sliders.all.iter_mut().find(|slider| slider.id == id) else {
             return;
         };
@@ -214,32 +208,35 @@ impl State {
             let removes_fault = value == 0 && matches!(slider.dial, Dial::Fault(..));
             let lacks_a_fault =
                 !removes_fault && !RunFault::missing(&slider.base.look(), &turned).is_empty();
-            self.show_turned(turned, goes_on);
-            self.runs[self.at].lacks_a_fault = lacks_a_fault;
+            self.show_turned(cx, turned, goes_on);
+            self.run_mut(cx).lacks_a_fault = lacks_a_fault;
         } else if !goes_on {
             return;
         }
-        self.sliders.slide = Some(Slide { slider: id, run: self.run().clone(), is_held });
+        self.sliders.slide = Some(Slide { slider: id, run: self.run(cx).clone(), is_held });
     }
 
     /// Shows the run that a slider produced. If `goes_on` is true, the move continues a slide and
     /// adds no undo step.
-    pub(crate) fn show_turned(&mut self, turned: Timeline, goes_on: bool) {
-        let before = self.run().clone();
-        let guide = self.guide();
+    pub(crate) fn show_turned(&mut self, cx: &mut PageCx, turned: Timeline, goes_on: bool) {
+        let before = self.run(cx).clone();
+        let guide = self.run(cx).inherited_guide();
         if goes_on {
             let mut run = Run::new(turned);
             run.earlier.clone_from(&before.earlier);
             run.draft.clone_from(&before.draft);
-            self.put(run);
+            self.put(cx, run);
         } else {
-            self.revise((turned, Vec::new()));
+            self.revise(cx, (turned, Vec::new()));
         }
-        self.runs[self.at].guide = guide;
+        self.run_mut(cx).guide = guide;
+        if self.run(cx).look().setup() != before.look().setup() {
+            self.run_mut(cx).draft = None;
+        }
         if before.script_to_cure().is_some() {
-            self.runs[self.at].origin = before.origin;
+            self.run_mut(cx).origin = before.origin;
         }
-        self.stepped = false;
-        self.fit = true;
+        self.end_animation();
+        self.show_whole_run(true);
     }
 }

@@ -10,9 +10,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{NumberSlider, SliderMove};
-use crate::page::state::Act;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::player::PlayerMessage;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::widgets::context::{send, sender, use_lang};
 use crate::page::widgets::track_slider::{TrackSlider, stretch_at};
 
 const FAULTS: Text = Text::new("My faults", "我制造的故障");
@@ -70,7 +70,7 @@ struct NumberFieldProps {
 #[component]
 fn NumberField(props: &NumberFieldProps) -> Html {
     let &NumberFieldProps { ref id, ref title, ref text, quantity, ref slider } = props;
-    let (lang, send) = (use_lang(), use_send());
+    let lang = use_lang();
     // A track that arrives redraws the field, and must not wipe what is being typed.
     let draft = use_state_eq(|| None::<String>);
     let error = use_state_eq(|| None::<String>);
@@ -82,10 +82,10 @@ fn NumberField(props: &NumberFieldProps) -> Html {
     let set_draft = draft.setter();
     let oninput = move |event: InputEvent| set_draft.set(Some(typed(&event)));
     let onchange = {
-        let (id, send, error) = (id.clone(), send.clone(), error.setter());
+        let (id, error) = (id.clone(), error.setter());
         move |event: Event| {
             let message = read(lang, &id, quantity, typed(&event).trim());
-            error.set(message.map(|message| send.emit(message)).err());
+            error.set(message.map(send).err());
         }
     };
     let (field, hint) = (format!("set-{id}"), format!("hint-{id}"));
@@ -97,33 +97,37 @@ fn NumberField(props: &NumberFieldProps) -> Html {
             <small id={hint} class={error.is_some().then_some("wrong")} role={error.is_some().then_some("alert")}>
                 { error.as_deref().or(quantity.map(|quantity| quantity.gloss.say(lang))).unwrap_or_default() }
             </small>
-            if let Some(slider) = slider { { slider_with_outcomes(lang, title, slider, &send) } }
+            if let Some(slider) = slider { { slider_with_outcomes(lang, title, slider) } }
         </div>
     }
 }
 
 /// Parses the user's input into the message that sets the value, or returns an error text.
-fn read(lang: Lang, id: &str, quantity: Option<&Quantity>, text: &str) -> Result<Message, String> {
+fn read(
+    lang: Lang,
+    id: &str,
+    quantity: Option<&Quantity>,
+    text: &str,
+) -> Result<PlayerMessage, String> {
     // Accept a space before the unit, because the page itself writes “30 s”.
     let text = text.replace(" s", "s").replace(" m", "m");
     if let Some(quantity) = quantity {
         quantity.read(&text).map_err(|why| narrate::setting_error(lang, &why))?;
-        return Ok(Message::Act(Act::Set(quantity.name, text)));
+        return Ok(PlayerMessage::FreePlay(FreePlayMessage::Set(quantity.name, text)));
     }
     let length: Span = text.parse().map_err(|_| NO_LENGTH.say(lang))?;
-    Ok(Message::Slider(SliderMove { slider: id.into(), value: length.as_us(), is_held: false }))
+    Ok(PlayerMessage::Slider(SliderMove {
+        slider: id.into(),
+        value: length.as_us(),
+        is_held: false,
+    }))
 }
 
-fn slider_with_outcomes(
-    lang: Lang,
-    title: &AttrValue,
-    slider: &NumberSlider,
-    send: &Callback<Message>,
-) -> Html {
+fn slider_with_outcomes(lang: Lang, title: &AttrValue, slider: &NumberSlider) -> Html {
     let &NumberSlider { value, least, most, .. } = slider;
     let moves = |is_held| {
         let id = slider.id.clone();
-        send.reform(move |value| Message::Slider(SliderMove { slider: id.clone(), value, is_held }))
+        sender(move |value| SliderMove { slider: id.clone(), value, is_held })
     };
     let is_pending = slider.awaited_sweep.is_some();
     let stretches = slider.track.as_ref().map_or(&[][..], |track| &track.stretches);

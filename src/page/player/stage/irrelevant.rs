@@ -37,14 +37,16 @@ mod tests {
     use faultline_engine::words::Lang;
 
     use super::*;
-    use crate::page::state::State;
+    use crate::page::player::stage::tests::open_part;
+    use crate::page::sections::lesson::LessonMessage;
+    use crate::page::shell::state::State;
 
     #[test]
     fn the_other_worker_is_quiet_while_the_lock_is_taken_and_nobody_is_on_the_cover() {
         let quiet_at = |number| {
             let mut state = State::new(Lang::En, true);
-            state.open_part("the-lock-that-expired", number);
-            state.come_back();
+            open_part(&mut state, "the-lock-that-expired", number);
+            state.send(LessonMessage::Resume);
             let mut needs = StageNeeds::of(&state.run().look(), Lang::En);
             let moment = StageState::of(&state.run().look(), &mut needs);
             let quiet = machines(state.run(), &needs, &moment).into_iter();

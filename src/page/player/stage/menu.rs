@@ -13,13 +13,15 @@ use yew::prelude::*;
 use super::hint;
 use super::motion::Motion;
 use super::touch::{Target, Touch};
-use crate::page::places::playground::{RequestButton, cluster};
+use crate::page::player::PlayerMessage;
+use crate::page::player::free_play::cluster;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::player::free_play::requests::RequestButton;
 use crate::page::player::menu::content::MenuSubject;
 use crate::page::player::menu::view::MenuView;
 use crate::page::player::menu::{DELIVER_NOW, FaultMenu, MenuChoice};
 use crate::page::player::selection::Selection;
-use crate::page::state::Act;
-use crate::page::state::message::Message;
+use crate::page::widgets::context::sender;
 
 /// The distance from its wire at which dropping an envelope loses the message.
 const OFF_THE_WIRE: f64 = 40.0;
@@ -48,8 +50,12 @@ pub(super) fn for_move(motion: &Motion, target: Target) -> Option<MenuChoice> {
     let is_target = hint::your_turn(&motion.run, &motion.layout, &motion.now) == Some(target);
     let text =
         lesson_state.your_turn(motion.survey.lang)?.trim_end_matches(['.', '。']).replace('`', "");
-    let act = Act::Lesson { onward: true };
-    (is_target && !is_offered).then_some(MenuChoice::of_act(Icon::RESUME, text, act))
+
+    (is_target && !is_offered).then_some(MenuChoice::of_message(
+        Icon::RESUME,
+        text,
+        PlayerMessage::Onward,
+    ))
 }
 
 /// Tells whether free play can send a deposit to this node.
@@ -75,7 +81,7 @@ pub(super) fn for_pull(motion: &Motion, envelope: &Envelope, to: Point) -> MenuC
             &[Action::Deliver(envelope.at)],
         );
         return match for_move(motion, Target::Message(envelope.number)) {
-            Some(asked) => MenuChoice::of_act(deliver.icon, deliver.text, asked.act),
+            Some(asked) => MenuChoice::of_message(deliver.icon, deliver.text, asked.message),
             None => deliver,
         };
     }
@@ -83,12 +89,7 @@ pub(super) fn for_pull(motion: &Motion, envelope: &Envelope, to: Point) -> MenuC
 }
 
 /// Draws the menu that is open, if its target is still there.
-pub(super) fn menu(
-    touch: &Rc<Touch>,
-    motion: &Motion,
-    run: &Timeline,
-    send: &Callback<Message>,
-) -> Option<Html> {
+pub(super) fn menu(touch: &Rc<Touch>, motion: &Motion, run: &Timeline) -> Option<Html> {
     let (target, lang) = (touch.open.get()?, motion.survey.lang);
     let subject = match target {
         Target::Node(node) => MenuSubject::Selected(Selection::Node(node)),
@@ -102,9 +103,9 @@ pub(super) fn menu(
     let deposit = match target {
         Target::Node(replica) if takes_deposit(motion, run, replica) => {
             let close = close.clone();
-            let onclick = send.reform(move |_| {
+            let onclick = sender(move |_| {
                 close.emit(());
-                Message::DepositAt(replica)
+                FreePlayMessage::DepositAt(replica)
             });
             html! { <button type="button" class="request" {onclick}>{ DEPOSIT.say(lang) }</button> }
         }
@@ -112,7 +113,7 @@ pub(super) fn menu(
     };
     let anchor = touch.anchor.borrow().clone();
     Some(html! {
-        <MenuView run={motion.run.clone()} {lang} {subject} {anchor} act={&touch.act} {close} is_on_stage=true
+        <MenuView run={motion.run.clone()} {lang} {subject} {anchor} {close} is_on_stage=true
             longest_timer={motion.survey.longest_timer()} lesson_move={for_move(motion, target)}>{ deposit }</MenuView>
     })
 }

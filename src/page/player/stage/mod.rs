@@ -24,13 +24,11 @@ use faultline_pictures::stage::{
 };
 use yew::prelude::*;
 
+use super::PlayerMessage;
 use super::flow::Leg;
 use super::run::Run;
-use crate::page::state::Act;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::use_send;
+use crate::page::widgets::context::send;
 use crate::page::widgets::focus;
-pub(crate) use motion::END as MOVE_END;
 use motion::{Frame, Motion, MovingEnvelope};
 use shapes::{layer, shapes};
 use touch::{Target, Touch};
@@ -46,7 +44,6 @@ pub(crate) struct StageViewProps {
     pub(crate) usual_size: Option<(i32, i32)>,
     /// The duration of the animation to this step; 0 for a jump.
     pub(crate) motion_ms: u32,
-    pub(crate) act: Callback<Act>,
     /// The leg that follows the run's step, if one has begun.
     #[prop_or_default]
     pub(crate) leg: Option<Leg>,
@@ -79,23 +76,20 @@ impl StageViewProps {
 pub(crate) fn StageView(props: &StageViewProps) -> Html {
     let redraw = use_force_update();
     let motion = use_mut_ref(|| Motion::new(props));
-    let touch =
-        use_memo((), |()| Touch::new(Rc::clone(&motion), props.act.clone(), redraw.clone()));
+    let touch = use_memo((), |()| Touch::new(Rc::clone(&motion), redraw.clone()));
     if motion.borrow_mut().follow(props) {
         touch.forget_unless_at(props.run.look().position(), props.is_playing);
     }
-    let send = use_send();
     let frame = motion.borrow_mut().frame(props.held_at, redraw);
     let viewpoint = props.run.lesson_state().and_then(|lesson_state| lesson_state.viewpoint());
     let hold = if props.is_playing { touch.hold(&frame) } else { None };
-    use_effect_with((hold, send.clone()), |(hold, send)| {
-        let held = hold.map(|_| send.clone());
-        held.iter().for_each(|send| send.emit(Message::Hold(*hold)));
-        move || held.into_iter().for_each(|send| send.emit(Message::Hold(None)))
+    use_effect_with(hold, |&hold| {
+        hold.inspect(|_| send(PlayerMessage::Hold(hold)));
+        move || _ = hold.inspect(|_| send(PlayerMessage::Hold(None)))
     });
-    use_effect_with((touch.open.get(), send.clone()), |(open, send)| {
+    use_effect_with(touch.open.get(), |open| {
         if let Some(Target::Node(node)) = open {
-            send.emit(Message::InspectNode(*node));
+            send(PlayerMessage::InspectNode(*node));
         }
     });
     let motion = motion.borrow();
@@ -185,7 +179,7 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
             </svg>
             // Always render both nodes, or Yew would rebuild the drawing and lose its focus.
             { props.leg.as_ref().map(|leg| clock::clock(props.lang, leg, moment.time + frame.passed)).unwrap_or_default() }
-            { menu::menu(&touch, &motion, &props.run.look(), &send).unwrap_or_default() }
+            { menu::menu(&touch, &motion, &props.run.look()).unwrap_or_default() }
         </>
     }
 }
@@ -300,3 +294,5 @@ fn envelope(
     let key = if props.is_scrubbed { u32::MAX / 2 + nth } else { *number };
     html! { <g {key} class={(!can_be_touched).then_some("s-inert")} {transform}>{ drawn }</g> }
 }
+
+pub(crate) use motion::END as MOVE_END;

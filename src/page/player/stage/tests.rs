@@ -7,20 +7,24 @@ use faultline_pictures::scene::labels::Rect;
 use faultline_tiers::sweep;
 
 use super::*;
-use crate::page::state::{PlayAct, State};
+use crate::page::base::message::PageMessage;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::shell::state::State;
 
 pub(super) const DESKTOP: (i32, i32) = (1069, 489);
 /// The stage's sizes on a phone: at a lesson's cover, and above a question.
 pub(super) const PHONE: [(i32, i32); 2] = [(390, 510), (390, 350)];
 
 pub(super) fn props(run: &Run, size: (i32, i32)) -> StageViewProps {
-    yew::props!(StageViewProps {
-        run: run.clone(),
-        lang: Lang::En,
-        size,
-        motion_ms: 0,
-        act: Callback::noop()
-    })
+    yew::props!(StageViewProps { run: run.clone(), lang: Lang::En, size, motion_ms: 0 })
+}
+
+/// Goes to a lesson's part by its number, even if that part is shown already.
+pub(super) fn open_part(page: &mut State, id: &str, number: usize) {
+    page.perform(&mut |page| {
+        let (screen, cx) = page.run_screen_mut();
+        screen.open_part(cx, id, number);
+    });
 }
 
 fn cards(motion: &Motion) -> Vec<Rect> {
@@ -64,14 +68,14 @@ fn a_question_on_a_phone_leaves_the_machines_in_their_order() {
 fn no_card_moves_at_a_deposit_or_a_crash() {
     for size in [DESKTOP, PHONE[0]] {
         let mut state = State::new(Lang::En, true);
-        state.act(Act::OpenProtocol("agree/raft".into()));
+        state.send(FreePlayMessage::OpenProtocol("agree/raft".into()));
         let mut motion = Motion::new(&props(state.run(), size));
         let first = cards(&motion);
-        let deposits = [0, 2, 2, 1, 0].map(|replica| Act::Play(PlayAct::Request(replica)));
+        let deposits = [0, 2, 2, 1, 0].map(FreePlayMessage::Request).map(PlayerMessage::FreePlay);
         let crash = Instruction::Do(Action::Crash { node: NodeId(1), keep: 0 });
-        for act in deposits.into_iter().chain([Act::Give(vec![crash], None)]) {
-            (0..20).for_each(|_| state.act(Act::Step));
-            state.act(act);
+        for message in deposits.into_iter().chain([PlayerMessage::Give(vec![crash], None)]) {
+            (0..20).for_each(|_| state.send(PlayerMessage::Step));
+            state.send(message);
             motion.follow(&props(state.run(), size));
             assert_eq!(cards(&motion), first, "{size:?}, step {}", motion.now.moment.step);
         }
@@ -94,7 +98,7 @@ fn cards_take_their_shapes_again_after_a_smaller_stage() {
 #[test]
 fn a_veil_hides_the_promises_that_are_on_their_way() {
     let mut state = State::new(Lang::En, true);
-    state.act(Act::Follow("learn/how-paxos-works/proposer".into()));
+    state.send(PageMessage::Follow("learn/how-paxos-works/proposer".into()));
     let own = state.run().lesson_state().unwrap().viewpoint().unwrap();
     let motion = Motion::new(&props(state.run(), DESKTOP));
     let incoming = motion.now.envelopes.iter().filter(|envelope| envelope.at.to == own);

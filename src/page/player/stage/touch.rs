@@ -16,9 +16,11 @@ use yew::prelude::*;
 
 use super::menu;
 use super::motion::{Frame, Motion};
+use crate::page::player::PlayerMessage;
 use crate::page::player::flow::Hold;
+use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::player::menu::popover::MenuAnchor;
-use crate::page::state::{Act, PlayAct};
+use crate::page::widgets::context::send;
 
 /// The distance that a pointer must move before a tap becomes a drag.
 const SLACK: f64 = 12.0;
@@ -100,18 +102,13 @@ pub(super) struct Touch {
     /// The step at which time was stopped.
     step: Cell<usize>,
     motion: Rc<RefCell<Motion>>,
-    pub(super) act: Callback<Act>,
     redraw: UseForceUpdateHandle,
 }
 
 impl Touch {
-    pub(super) fn new(
-        motion: Rc<RefCell<Motion>>,
-        act: Callback<Act>,
-        redraw: UseForceUpdateHandle,
-    ) -> Touch {
+    pub(super) fn new(motion: Rc<RefCell<Motion>>, redraw: UseForceUpdateHandle) -> Touch {
         let (drawing, open, anchor, press, released, mouse, step) = Default::default();
-        Touch { drawing, open, anchor, press, released, mouse, step, motion, act, redraw }
+        Touch { drawing, open, anchor, press, released, mouse, step, motion, redraw }
     }
 
     /// Closes the menu if the run has moved to another step. During playback, the menu stays open
@@ -178,7 +175,7 @@ impl Touch {
         self.step.set(if is_caught { shown.min(now.saturating_sub(1)) } else { now });
         drop(motion);
         if is_caught || shown != now {
-            self.act.emit(Act::Seek(self.step.get()));
+            send(PlayerMessage::Seek(self.step.get()));
         }
         self.redraw.force_update();
     }
@@ -214,7 +211,7 @@ impl Touch {
     pub(super) fn release(&self, _: &PointerEvent) {
         let gesture = self.gesture();
         self.released.set(self.press.take());
-        gesture.into_iter().for_each(|act| self.act.emit(act));
+        gesture.into_iter().for_each(send);
         self.redraw.force_update();
     }
 
@@ -223,10 +220,10 @@ impl Touch {
         self.redraw.force_update();
     }
 
-    fn gesture(&self) -> Option<Act> {
+    fn gesture(&self) -> Option<PlayerMessage> {
         let (motion, press) = (self.motion.borrow(), self.press.get()?);
         if let Some(Target::Message(number)) = press.target {
-            return Some(menu::for_pull(&motion, motion.now.envelope(number)?, press.to?).act);
+            return Some(menu::for_pull(&motion, motion.now.envelope(number)?, press.to?).message);
         }
         let [from, to] = self.stroke()?;
         let crossed =
@@ -281,7 +278,7 @@ impl Touch {
         // A statement's button has only one action, so it needs no menu.
         if let Some(Target::Turn(node)) = menu {
             self.open.set(None);
-            return self.act.emit(Act::Play(PlayAct::Turn(node)));
+            return send(FreePlayMessage::Turn(node));
         }
         self.open.set(menu);
         self.redraw.force_update();

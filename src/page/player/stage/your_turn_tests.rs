@@ -7,13 +7,16 @@ use faultline_kernel::{Action, NodeId, Span};
 use faultline_lessons::{LessonState, Side, TryReport, chapters};
 use faultline_tiers::sweep;
 
-use super::tests::{DESKTOP, PHONE, props};
+use super::tests::{DESKTOP, PHONE, open_part, props};
 use super::*;
+use crate::page::player::free_play;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::sections::lesson::LessonMessage;
 use crate::page::shell::saved::{restore, save};
-use crate::page::state::{PlayAct, State};
+use crate::page::shell::state::State;
 
 const LOCK: &str = "the-lock-that-expired";
-const NEXT: Act = Act::Lesson { onward: true };
+const NEXT: LessonMessage = LessonMessage::Turn { onward: true };
 
 /// Lists the numbers of a lesson's parts that have a task.
 fn tasks(id: &str) -> Vec<usize> {
@@ -29,7 +32,7 @@ fn fault(id: &str) -> usize {
 
 fn at_task(id: &str) -> State {
     let mut page = State::new(Lang::En, true);
-    page.open_part(id, fault(id));
+    open_part(&mut page, id, fault(id));
     page
 }
 
@@ -39,11 +42,11 @@ fn node(page: &State, name: &str) -> NodeId {
 
 fn crash(page: &mut State, name: &str) {
     let crash = Action::Crash { node: node(page, name), keep: 0 };
-    page.act(Act::Give(vec![Instruction::Do(crash)], None));
+    page.send(PlayerMessage::Give(vec![Instruction::Do(crash)], None));
 }
 
 fn pause(page: &mut State, name: &str, lasts: Option<Span>) {
-    page.act(Act::Give(vec![Instruction::Do(Action::Pause(node(page, name)))], lasts));
+    page.send(PlayerMessage::Give(vec![Instruction::Do(Action::Pause(node(page, name)))], lasts));
 }
 
 fn report(page: &State) -> TryReport {
@@ -52,15 +55,15 @@ fn report(page: &State) -> TryReport {
 
 fn has_gone_on(page: &State, task: usize) -> bool {
     let lesson_state = page.run().lesson_state().unwrap();
-    let is_further =
-        lesson_state.number() == task + 1 || lesson_state.asks_apart() && page.shows_question();
+    let is_further = lesson_state.number() == task + 1
+        || lesson_state.asks_apart() && page.run_screen().shows_question(&page.cx);
     is_further && lesson_state.arrived() && !lesson_state.shows_own_try()
         || lesson_state.is_scheduling()
 }
 
-/// Returns the act for pressing the stage's hinted target and choosing the menu item that "How?"
+/// Returns the message for pressing the stage's hinted target and choosing the menu item that "How?"
 /// names, or else Resume or Restart.
-fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
+fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<PlayerMessage> {
     let motion = Motion::new(&props(page.run(), size));
     let (survey, layout, length) = (&motion.survey, &motion.layout, menu::a_while(&motion));
     let target = hint::your_turn(page.run(), layout, &motion.now)?;
@@ -68,7 +71,7 @@ fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
         layout.place(node)?;
     }
     if let Some(choice) = menu::for_move(&motion, target) {
-        return Some(choice.act);
+        return Some(choice.message);
     }
     let choices = match target {
         Target::Node(node) => menu::faults(&motion).for_node(node, length),
@@ -78,14 +81,14 @@ fn scripted_gesture(page: &State, size: (i32, i32)) -> Option<Act> {
         Target::Wire(nth) => menu::faults(&motion).for_wire(layout.wires[nth].directions(), length),
         Target::Turn(node) => {
             turns(survey, layout, &motion.now.moment).iter().find(|(ready, _)| *ready == node)?;
-            return Some(Act::Play(PlayAct::Turn(node)));
+            return Some(PlayerMessage::FreePlay(FreePlayMessage::Turn(node)));
         }
         Target::Wall(_) => return None,
     };
     let names = faultline_engine::words::narrate::spoken_names(Lang::En, page.run().look().world());
     let how = gesture::how(Lang::En, &names, page.run().lesson_state()?.solution()?);
     let button = how.as_ref().map_or(Some("Res"), |how| how.split(['“', '”']).nth(1))?;
-    Some(choices.into_iter().find(|choice| choice.text.starts_with(button))?.act)
+    Some(choices.into_iter().find(|choice| choice.text.starts_with(button))?.message)
 }
 
 #[test]
@@ -93,7 +96,7 @@ fn the_learner_makes_the_fault_in_every_lesson_whose_damage_needs_one() {
     let lacks_task = |id: &&str| {
         let lesson_state = LessonState::new(faultline_lessons::find(id).unwrap().clone()).unwrap();
         let run = lesson_state.rehearsed(Side::Mistake);
-        let mut faultless = crate::page::places::playground::begun_again(run);
+        let mut faultless = free_play::begun_again(run);
         lesson_state.lesson().script.task.cure.is_some()
             && tasks(id).is_empty()
             && run.branch().log().iter().any(|entry| is_fault_or_repair(entry.step.action))
@@ -110,11 +113,11 @@ fn each_task_is_solved_through_the_menus_of_the_stage() {
     for id in sweep(chapters::all().map(|lesson| lesson.id)) {
         for task in tasks(id) {
             for size in [DESKTOP, PHONE[1]] {
-                page.open_part(id, task);
+                open_part(&mut page, id, task);
                 if page.run().lesson_state().unwrap().lease_slider().is_some() {
                     continue;
                 }
-                scripted_gesture(&page, size).into_iter().for_each(|act| page.act(act));
+                scripted_gesture(&page, size).into_iter().for_each(|message| page.send(message));
                 if !has_gone_on(&page, task) {
                     unsolved.push((id, task, size));
                 }
@@ -149,8 +152,8 @@ fn the_stage_offers_the_gesture_that_the_hints_of_each_review_name() {
                 .flat_map(|envelope| menu::faults(&motion).for_message(envelope.at, length))
                 .collect(),
         };
-        let hinted = Act::Give(gesture.instructions, gesture.lasts);
-        assert!(choices.iter().any(|choice| choice.act == hinted), "{}", chapter.id);
+        let hinted = PlayerMessage::Give(gesture.instructions, gesture.lasts);
+        assert!(choices.iter().any(|choice| choice.message == hinted), "{}", chapter.id);
     }
 }
 
@@ -172,8 +175,9 @@ fn every_kind_of_scripted_fault_has_a_gesture() {
         let lesson_state =
             LessonState::new(faultline_lessons::Lesson::new("", script).unwrap().into()).unwrap();
         let mut page = State::new(Lang::En, true);
-        page.runs[0] = Run::of_lesson(lesson_state);
-        page.act(scripted_gesture(&page, PHONE[1]).expect(fault));
+        let shown = page.player().run_id(&page.cx);
+        page.cx.runs[shown] = Run::of_lesson(lesson_state);
+        page.send(scripted_gesture(&page, PHONE[1]).expect(fault));
         assert!(has_gone_on(&page, 1), "{fault}");
     }
 }
@@ -183,7 +187,7 @@ fn another_fault_with_the_same_damage_counts() {
     let mut page = at_task("in-doubt-for-ever");
     pause(&mut page, "transfers", None);
     assert!(report(&page).counts, "{:?}", report(&page));
-    page.act(NEXT);
+    page.send(NEXT);
     assert!(has_gone_on(&page, fault("in-doubt-for-ever")));
 }
 
@@ -200,12 +204,12 @@ fn a_wrong_try_is_played_without_the_scripted_fault_explained_and_tried_again() 
     let reloaded = restore(&save(&page), State::new(Lang::En, true)).unwrap();
     assert_eq!(report(&reloaded).story, story);
 
-    page.act(Act::LessonHere);
+    page.send(LessonMessage::Resume);
     assert_eq!(page.run().look().fingerprint(), stop);
     pause(&mut page, "worker-a", Some(Span::s(1)));
     assert_eq!(report(&page).verdict, "The right fault, but too short.");
 
-    page.act(Act::LessonHere);
+    page.send(LessonMessage::Resume);
     pause(&mut page, "worker-a", None);
     assert!(has_gone_on(&page, fault(LOCK)));
 }
@@ -216,8 +220,8 @@ fn a_try_with_further_faults_stays_as_a_run_of_the_playground() {
     crash(&mut page, "worker-a");
     crash(&mut page, "bank");
     let done = page.run().look().fingerprint();
-    page.act(NEXT);
-    assert_eq!(page.runs[1].look().fingerprint(), done);
+    page.send(NEXT);
+    assert_eq!(page.cx.runs.iter().nth(1).unwrap().1.look().fingerprint(), done);
 }
 
 #[test]
@@ -230,12 +234,12 @@ fn other_damage_does_not_count() {
 #[test]
 fn next_goes_on_while_a_try_is_playing() {
     let mut page = at_task(LOCK);
-    page.still = false;
+    page.cx.window.reduces_motion = false;
     crash(&mut page, "worker-a");
-    assert!(page.is_under_way());
-    page.act(NEXT);
-    while page.playing {
-        page.act(Act::Tick);
+    assert!(page.player().is_under_way(&page.cx));
+    page.send(NEXT);
+    while page.player().is_playing() {
+        page.send(PlayerMessage::Tick);
     }
     assert!(has_gone_on(&page, fault(LOCK)));
 }

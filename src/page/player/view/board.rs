@@ -10,12 +10,12 @@ use faultline_protocols::playground::{Playground, REQUESTS};
 use yew::prelude::*;
 
 use super::laws::BROKEN_AT;
-use crate::page::places::playground::cluster::Quorum;
+use crate::page::base::message::PageMessage;
+use crate::page::player::free_play::cluster::Quorum;
 use crate::page::player::run::Run;
-use crate::page::player::say;
-use crate::page::state::Act;
+use crate::page::player::{PlayerMessage, say};
+use crate::page::widgets::context::on_click;
 use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::on_click;
 
 const GO_TO_STEP: Text = Text::new("Go to step {}", "转到第 {} 步");
 const LEDGER: Text = Text::new("Ledger", "账本");
@@ -27,7 +27,6 @@ const NONE_LOST: Text = Text::new("none", "无");
 pub struct BoardProps {
     pub run: Run,
     pub lang: Lang,
-    pub act: Callback<Act>,
 }
 
 /// The maximum number of payments listed. Above this, the headline gives counts and only the latest
@@ -73,11 +72,19 @@ pub(crate) fn marked_headline(
 }
 
 pub fn board(props: &BoardProps) -> Html {
-    verdict(props, true)
+    verdict(props, Buttons::StepAndWhy)
 }
 
-/// Draws the verdict, with its own Why? button if `has_why` is true.
-pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
+/// The buttons of a verdict that work.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Buttons {
+    /// The verdict is a preview, whose steps the shown run does not have.
+    None,
+    Step,
+    StepAndWhy,
+}
+
+pub(crate) fn verdict(props: &BoardProps, buttons: Buttons) -> Html {
     let run = props.run.look();
     let mut books = run.world().books();
     let (arena, calls) = (run.setup().entry.arena, run.world().calls());
@@ -138,11 +145,11 @@ pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
             <p class="headline-link">
                 if let Some((law, step)) = run.headline_law() {
                     <button type="button" class="link" title={fill(GO_TO_STEP.say(props.lang), &[step.to_string()])}
-                        onclick={on_click(&props.act, Act::Seek(step as usize))}>
+                        onclick={(buttons != Buttons::None).then(|| on_click(PlayerMessage::Seek(step as usize)))}>
                         { fill(BROKEN_AT.say(props.lang), &[step.to_string()]) }
                     </button>
-                    if has_why {
-                        <button type="button" class="small" aria-keyshortcuts="w" onclick={on_click(&props.act, Act::Why { law: law.name.into(), found: None })}>{ WHY.say(props.lang) }</button>
+                    if buttons == Buttons::StepAndWhy {
+                        <button type="button" class="small" aria-keyshortcuts="w" onclick={on_click(PageMessage::AskWhy(law.name.into()))}>{ WHY.say(props.lang) }</button>
                     }
                 }
             </p>
@@ -174,4 +181,9 @@ pub(crate) fn verdict(props: &BoardProps, has_why: bool) -> Html {
             </dl>
         </section>
     }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct PlayProps {
+    pub(crate) run: Run,
 }

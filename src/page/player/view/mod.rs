@@ -3,8 +3,6 @@
 pub mod board;
 pub(crate) mod divider;
 pub(crate) mod laws;
-pub(crate) mod panes;
-pub(crate) mod player;
 pub(crate) mod stage;
 pub(crate) mod steps;
 pub(crate) mod transport;

@@ -1,92 +1,97 @@
 //! The containers of the stage and the timeline.
 
+use std::rc::Rc;
+
 use faultline_engine::script::View;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::places::teach::view::class::class_orders;
-use crate::page::player::diagram::{DIAGRAM, TimelineView};
-use crate::page::player::hand::HeldFault;
-use crate::page::player::hand::view::HandView;
-use crate::page::player::hand::view::goal::goal_lanes;
+use crate::page::player::Player;
+use crate::page::player::cx::PageCx;
+use crate::page::player::diagram::comparison::RunComparison;
+use crate::page::player::diagram::{DIAGRAM, ExplainedSteps, TimelineView};
+use crate::page::player::drag::held::HeldFault;
+use crate::page::player::drag::view::DragView;
+use crate::page::player::drag::view::goal::goal_lanes;
+use crate::page::player::panel::Coverage;
 use crate::page::player::stage::StageView;
-use crate::page::state::{Act, State};
 
 /// The height that the story takes from the stage when player.css puts it below, in addition to a
 /// caption's height.
 const BAND: i32 = 170;
 
-/// Draws the stage, once its size is known.
+/// Draws the stage, once its size is known. `beside_story` says that a lesson's story is beside it.
 pub(crate) fn stage_place(
-    state: &State,
-    act: &Callback<Act>,
+    player: &Player,
+    cx: &PageCx,
     place: &NodeRef,
     size: (i32, i32),
+    beside_story: bool,
+    overlay: Html,
 ) -> Html {
-    let held = state.hand.as_deref();
-    let moves = state.stepped && !state.still && state.leg().is_none();
-    let motion_ms = if moves { state.pause_ms() } else { 0 };
+    let held = player.panel::<HeldFault>();
+    let held = held.as_deref();
+    let moves = player.has_stepped() && !cx.window.reduces_motion && player.leg(cx).is_none();
+    let motion_ms = if moves { player.pause_ms(cx) } else { 0 };
     html! {
         <div class="stage-place" ref={place}>
             if size.0 > 0 && size.1 > 0 {
-                <StageView run={held.map_or(state.run(), HeldFault::staged).clone()} targets={held.map(HeldFault::stage_targets)}
-                    lang={state.lang} {size} usual_size={usual_size(state, size)} {motion_ms} act={act.clone()}
-                    leg={if state.still || held.is_some() { None } else { state.leg().cloned() }} is_playing={state.playing} is_scrubbed={state.dragged} />
+                <StageView run={held.map_or(player.run(cx), HeldFault::staged).clone()} targets={held.map(HeldFault::stage_targets)}
+                    lang={cx.lang()} {size} usual_size={beside_story.then(|| usual_size(size)).flatten()} {motion_ms}
+                    leg={if cx.window.reduces_motion || held.is_some() { None } else { player.leg(cx).cloned() }}
+                    is_playing={player.is_playing()} is_scrubbed={player.is_scrubbing()} />
             }
-            { class_orders(state).unwrap_or_default() }
+            { overlay }
         </div>
     }
 }
 
-/// Estimates the size that the stage would have with a lesson's story below it. Returns `None`
-/// unless the story is currently beside the stage.
-fn usual_size(state: &State, (width, height): (i32, i32)) -> Option<(i32, i32)> {
-    let is_sided = state.run().lesson_state().is_some() && state.shows_whole_code();
-    let is_measurable = cfg!(target_arch = "wasm32") && !state.screen.is_home;
+/// Estimates the size that the stage would have with a lesson's story below it.
+fn usual_size((width, height): (i32, i32)) -> Option<(i32, i32)> {
     let window =
-        (is_sided && is_measurable).then(|| gloo::utils::document_element().client_width());
+        cfg!(target_arch = "wasm32").then(|| gloo::utils::document_element().client_width());
     window.filter(|window| *window > width).map(|window| (window, (height - BAND).max(height / 2)))
 }
 
 /// Draws the timeline with the menu of what is selected, once its size is known.
 pub(crate) fn timeline_place(
-    state: &State,
-    act: &Callback<Act>,
+    player: &Player,
+    cx: &PageCx,
     place: &NodeRef,
     size: (i32, i32),
+    comparison: Option<Rc<RunComparison>>,
+    explained: Option<ExplainedSteps>,
 ) -> Html {
     html! {
-        <div class="diagram-place" ref={place} role="group" aria-label={DIAGRAM.say(state.lang)}>
-            if size.0 > 0 && state.shows_goal_lanes() {
-                { goal_lanes(state) }
+        <div class="diagram-place" ref={place} role="group" aria-label={DIAGRAM.say(cx.lang())}>
+            if size.0 > 0 && player.shows_goal_lanes(cx) {
+                { goal_lanes(player, cx) }
             } else if size.0 > 0 {
-                <TimelineView run={state.run().clone()} {size} fit={state.fit} lang={state.lang} is_live=true
-                    is_brief={state.shows_brief_timeline()} has_fault_ends={state.has_tray() && state.is_free()}
-                    is_playing={state.playing} comparison={state.comparison.clone()} explained={state.why.as_ref().map(|why| why.drawn())}
-                    selected={state.selected.clone()} act={act.clone()} />
+                <TimelineView run={player.run(cx).clone()} {size} fit={player.shows_whole_run()} lang={cx.lang()} is_live=true
+                    is_brief={player.shows_brief_timeline(cx)} has_fault_ends={player.has_tray(cx) && player.run(cx).is_free()}
+                    is_playing={player.is_playing()} {comparison} {explained}
+                    selected={player.selection().cloned()} />
             }
-            if state.has_tray() { <HandView held={state.hand.clone()} /> }
+            if player.has_tray(cx) { <DragView held={player.panel::<HeldFault>()} /> }
         </div>
     }
 }
 
-impl State {
+impl Player {
     /// Tells whether the timeline stands beside the stage. In a lesson it does only if the user has chosen that.
-    fn shows_brief_timeline(&self) -> bool {
-        let is_default = self.view.is_none()
-            && self.run().lesson_state().is_none()
-            && self.run().script().is_none();
-        (is_default || self.view == Some(View::Both))
-            && self.comparison.is_none()
-            && self.why.is_none()
+    fn shows_brief_timeline(&self, cx: &PageCx) -> bool {
+        let is_default = cx.preferences.view.is_none()
+            && self.run(cx).lesson_state().is_none()
+            && self.run(cx).script().is_none();
+        (is_default || cx.preferences.view == Some(View::Both)) && self.cover() < Coverage::Picture
     }
 }
 
 /// Scrolls to the lane of the current step, if not all lanes fit.
 #[hook]
-pub fn use_sight_of_lane(place: &NodeRef, size: (i32, i32), state: &State) {
-    let run = state.run().look();
-    let here = (!state.dragged).then(|| (run.position(), run.index().node(run.position())));
+pub fn use_sight_of_lane(place: &NodeRef, size: (i32, i32), player: &Player, cx: &PageCx) {
+    let run = player.run(cx).look();
+    let here = (!player.is_scrubbing()).then(|| (run.position(), run.index().node(run.position())));
     use_effect_with((place.clone(), here, size), |(place, here, _)| {
         let room = place.cast::<Element>().and_then(|it| it.query_selector(".diagram").ok()?);
         let Some((place, node)) = room.zip(here.and_then(|(_, node)| node)) else { return };
@@ -103,4 +108,14 @@ pub fn use_sight_of_lane(place: &NodeRef, size: (i32, i32), state: &State) {
             place.set_scroll_top(place.scroll_top() + hidden as i32);
         }
     });
+}
+
+impl Player {
+    /// Returns whether a goal's lanes replace the timeline. After an attempt, the user can switch
+    /// to that attempt's timeline.
+    pub(crate) fn shows_goal_lanes(&self, cx: &PageCx) -> bool {
+        let has_tried =
+            || self.run(cx).lesson_state().is_some_and(|lesson_state| lesson_state.shows_own_try());
+        self.hands_out_fault(cx) && !(cx.preferences.view == Some(View::Timeline) && has_tried())
+    }
 }

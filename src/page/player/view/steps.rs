@@ -17,12 +17,12 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::board::BoardProps;
-use crate::page::places::playground::cluster::Quorum;
-use crate::page::places::playground::summary::summary;
-use crate::page::player::say;
-use crate::page::state::{Act, State};
+use crate::page::player::cx::PageCx;
+use crate::page::player::free_play::cluster::Quorum;
+use crate::page::player::free_play::summary::summary;
+use crate::page::player::{Player, PlayerMessage, say};
+use crate::page::widgets::context::on_click;
 use crate::page::widgets::named::coloured;
-use crate::page::widgets::on_click;
 
 const WIRE_TEXT: Text = Text::new("Wire text", "报文");
 pub(crate) const BY_SCRIPT: Text = Text::new("by the script", "脚本");
@@ -62,14 +62,14 @@ pub(crate) fn caption(props: &BoardProps) -> Html {
 
 /// Draws the line below the stage. Playback is too fast for captions, so the line then shows the
 /// latest key moment or the cluster's state.
-pub(crate) fn under_stage(state: &State, props: &BoardProps) -> Html {
+pub(crate) fn under_stage(player: &Player, props: &BoardProps) -> Html {
     let run = props.run.look();
     let held = || match Quorum::of(&run).and_then(|quorum| quorum.state()) {
         Some(state) => Some(narrate::phrase(props.lang, &state)),
         None => Some(KeyMoment::latest(&run)?.sentence(&run, props.lang)),
     };
-    let Some(text) = state.playing.then(held).flatten() else {
-        return step_caption(props, !state.playing);
+    let Some(text) = player.is_playing().then(held).flatten() else {
+        return step_caption(props, !player.is_playing());
     };
     html! {
         <div class="step-told">
@@ -111,10 +111,10 @@ pub(crate) struct List {
 
 /// Returns the state of the list of steps, and keeps the current step scrolled into view.
 #[hook]
-pub fn use_steps(state: &State) -> List {
-    let here = (!state.dragged).then(|| state.run().look().position());
+pub fn use_steps(player: &Player, cx: &PageCx) -> List {
+    let here = (!player.is_scrubbing()).then(|| player.run(cx).look().position());
     let list = List { element: use_node_ref(), lines: use_mut_ref(Slots::default) };
-    use_effect_with((list.element.clone(), here, state.inspected()), |(element, here, _)| {
+    use_effect_with((list.element.clone(), here, player.inspected(cx)), |(element, here, _)| {
         if let Some(element) = here.and(element.cast::<HtmlElement>()) {
             show_current(&element);
         }
@@ -172,7 +172,7 @@ fn item(
     html! {
         <li key={slot} class={classes!(current.then_some("here"))}>
             <button type="button" class="line" aria-current={current.then_some("step")}
-                onclick={on_click(&props.act, Act::Seek(step))}>
+                onclick={on_click(PlayerMessage::Seek(step))}>
                 <span class="at">{ format!("{step}") }</span>
                 <span class="what">
                     { narrate::step_sentence(props.lang, names, record) }

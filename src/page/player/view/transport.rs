@@ -9,12 +9,14 @@ use faultline_pictures::scene::digits::decimal;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use crate::page::base::message::PageMessage;
+use crate::page::player::cx::PageCx;
 use crate::page::player::pace::Speed;
-use crate::page::state::message::Message;
-use crate::page::state::{Act, State};
-use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::player::panel::Panel;
+use crate::page::player::preferences::PreferencesMessage;
+use crate::page::player::{Player, PlayerMessage};
+use crate::page::widgets::context::{on_click, sender, use_lang};
 use crate::page::widgets::icons::{self, Icon, icon};
-use crate::page::widgets::on_click;
 
 const AGAIN: Text = Text::new("Play again", "再看一遍");
 const LIVE: Text = Text::new("Live", "实时");
@@ -33,46 +35,54 @@ const ASK_WHY: Text = Text::new("Ask why (w)", "查看原因（w）");
 /// The maximum number of fault marks on the slider. More marks would only clutter it.
 const MOST_MARKS: usize = 40;
 
-pub(crate) fn transport(state: &State, act: &Callback<Act>) -> Html {
-    let lang = state.lang;
-    let run = state.run().look();
+/// Draws the controls. `leads_on` makes Play the user's next action.
+pub(crate) fn transport(player: &Player, cx: &PageCx, leads_on: bool) -> Html {
+    let lang = cx.lang();
+    let run = player.run(cx).look();
     let (here, last) = (run.position(), run.len());
-    let ended = !state.playing
-        && state.why.as_ref().map_or_else(|| state.has_ended(), |why| here >= why.last_drawn());
-    let button = |label: &'static str, drawing: Html, class: &'static str, off: bool, does: Act| {
-        let is_next = matches!(does, Act::TogglePlay) && state.map_behind_undo().is_some();
-        let send = on_click(act, does);
+    let ended = !player.is_playing()
+        && player
+            .panels()
+            .find_map(Panel::last_step)
+            .map_or_else(|| player.run(cx).has_ended(), |last| here >= last);
+    let button = |label: &'static str,
+                  drawing: Html,
+                  class: &'static str,
+                  off: bool,
+                  does: PlayerMessage| {
+        let is_next = matches!(does, PlayerMessage::TogglePlay) && leads_on;
+        let send = on_click(does);
         html! {
             <button type="button" {class} aria-label={label} title={label} disabled={off} data-next={is_next.then_some("")} onclick={send}>
                 { drawing }
             </button>
         }
     };
-    let (play, play_icon) = match state.playing {
+    let (play, play_icon) = match player.is_playing() {
         true => (STOP_PLAYING.say(lang), icon(Icon::Pause)),
-        false if state.has_film_ended() => (AGAIN.say(lang), icons::endless()),
+        false if player.has_film_ended(cx) => (AGAIN.say(lang), icons::endless()),
         false => (PLAY.say(lang), icon(Icon::Play)),
     };
     html! {
         <section class="transport" aria-label={TRANSPORT.say(lang)}>
                 <div class="group">
-                    { button(TO_START.say(lang), icon(Icon::Start), "far", here == 0, Act::ToStart) }
-                    { button(BACK.say(lang), icon(Icon::Back), "", here == 0, Act::Back) }
-                    { button(play, play_icon, "primary", false, Act::TogglePlay) }
-                    { button(STEP.say(lang), icon(Icon::Step), "", ended, Act::Step) }
-                    { button(TO_END.say(lang), icon(Icon::End), "far", ended, Act::ToEnd) }
+                    { button(TO_START.say(lang), icon(Icon::Start), "far", here == 0, PlayerMessage::ToStart) }
+                    { button(BACK.say(lang), icon(Icon::Back), "", here == 0, PlayerMessage::Back) }
+                    { button(play, play_icon, "primary", false, PlayerMessage::TogglePlay) }
+                    { button(STEP.say(lang), icon(Icon::Step), "", ended, PlayerMessage::Step) }
+                    { button(TO_END.say(lang), icon(Icon::End), "far", ended, PlayerMessage::ToEnd) }
                 </div>
-                if state.is_free() && state.why.is_none() && !run.broken().is_empty() {
-                    <button type="button" class="tab-only" onclick={on_click(act, Act::Why { law: String::new(), found: None })}>{ ASK_WHY.say(lang) }</button>
+                if player.run(cx).is_free() && player.panels().all(|panel| panel.last_step().is_none()) && !run.broken().is_empty() {
+                    <button type="button" class="tab-only" onclick={on_click(PageMessage::AskWhy(String::new()))}>{ ASK_WHY.say(lang) }</button>
                 }
-                { scrubber(&run, state.run().seen(), lang, act) }
-                if state.is_endless() { <Live is_live={state.playing && here == last} /> }
+                { scrubber(&run, player.run(cx).seen(), lang) }
+                if player.run(cx).is_endless() { <Live is_live={player.is_playing() && here == last} /> }
                 <p class="clock">
                     <span class="time">{ scene::clock(lang, run.now()) }</span>
                     <span class="count" data-short={format!("{here}/{last}")}>{ step_of(lang, here, last) }</span>
                 </p>
                 <div class="group minor">
-                    { speed_choice(state.speed, lang, act) }
+                    { speed_choice(cx.preferences.speed, lang) }
                 </div>
         </section>
     }
@@ -86,18 +96,18 @@ struct LiveProps {
 /// Draws the button that jumps to a cluster's last step and resumes playback.
 #[component]
 fn Live(LiveProps { is_live }: &LiveProps) -> Html {
-    let (lang, send) = (use_lang(), use_send());
+    let lang = use_lang();
     html! {
-        <button type="button" class="live" aria-pressed={is_live.to_string()} onclick={send.reform(|_| Message::Live)}>{ LIVE.say(lang) }</button>
+        <button type="button" class="live" aria-pressed={is_live.to_string()} onclick={sender(|_| PlayerMessage::Live)}>{ LIVE.say(lang) }</button>
     }
 }
 
 /// Draws a slider over all steps, with marks for faults, forks and broken laws.
-fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Html {
+fn scrubber(run: &Timeline, seen: usize, lang: Lang) -> Html {
     let last = run.len();
-    let drag = act.reform(|event: InputEvent| {
+    let drag = sender(|event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        Act::Drag(input.value().parse().unwrap_or(0))
+        PlayerMessage::Scrub(input.value().parse().unwrap_or(0))
     });
     let at = |step: usize| format!("{}%", decimal((step * 100_000 / last.max(1)) as i64, 3));
     let words =
@@ -129,10 +139,10 @@ fn scrubber(run: &Timeline, seen: usize, lang: Lang, act: &Callback<Act>) -> Htm
     }
 }
 
-fn speed_choice(now: Speed, lang: Lang, act: &Callback<Act>) -> Html {
-    let choose = act.reform(|event: Event| {
+fn speed_choice(now: Speed, lang: Lang) -> Html {
+    let choose = sender(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        Act::Speed(Speed::labelled(&select.value()).unwrap_or_default())
+        PreferencesMessage::Speed(Speed::labelled(&select.value()).unwrap_or_default())
     });
     html! {
         <select aria-label={SPEED.say(lang)} title={SPEED.say(lang)} onchange={choose}>
@@ -147,3 +157,5 @@ fn step_of(lang: Lang, step: usize, steps: usize) -> String {
     let text = Text::new("step {} of {}", "第 {} / {} 步");
     fill(text.say(lang), &[step.to_string(), steps.to_string()])
 }
+
+pub(crate) const UNDO: Text = Text::new("Undo", "撤销");

@@ -10,10 +10,11 @@ use yew::prelude::*;
 use super::list::{RivalGroup, RivalList, RivalRow};
 use super::view::COMPARE_WITH;
 use super::{COMPARE_ALL, CompareMessage};
-use crate::page::shell::route::Route;
-use crate::page::state::message::Message;
-use crate::page::state::{Act, OpenRun, State};
-use crate::page::widgets::context::Link;
+use crate::page::base::route::Route;
+use crate::page::player::cx::PageCx;
+use crate::page::player::runs::{RunId, Runs};
+use crate::page::player::{Player, PlayerMessage};
+use crate::page::widgets::context::{Link, on_click, sender};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::modal::Modal;
 
@@ -31,24 +32,25 @@ const CLOSE_RUN: Text = Text::new("Close this run", "关闭此运行");
 const BRANCH_NAME: Text = Text::new("Name of this branch", "此分支的名称");
 
 /// Draws the list, if it is open.
-pub(crate) fn rival_list(state: &State, send: &Callback<Message>) -> Html {
-    match &state.rivals.list {
-        Some(list) => RivalListView { state, list, send }.dialog(),
-        None => Html::default(),
-    }
+pub(crate) fn rival_list(player: &Player, cx: &PageCx) -> Html {
+    let (runs, shown) = (&cx.runs, player.run_id(cx));
+    player
+        .panel::<RivalList>()
+        .map(|list| RivalListView { list: &list, runs, shown }.dialog())
+        .unwrap_or_default()
 }
 
 struct RivalListView<'a> {
-    state: &'a State,
     list: &'a RivalList,
-    send: &'a Callback<Message>,
+    runs: &'a Runs,
+    shown: RunId,
 }
 
 impl RivalListView<'_> {
     #[inline(never)]
     fn dialog(&self) -> Html {
-        let (lang, run) = (self.state.lang, self.state.run().look());
-        let on_close = self.send.reform(|()| Message::Compare(CompareMessage::CloseList));
+        let (lang, run) = (self.list.lang, self.runs[self.shown].look());
+        let on_close = sender(|()| CompareMessage::CloseList);
         let runs = self.rows(|group| matches!(group, RivalGroup::Run(_)));
         let branches = self.rows(|group| matches!(group, RivalGroup::Branch(_)));
         html! {
@@ -76,7 +78,7 @@ impl RivalListView<'_> {
     }
 
     fn row(&self, nth: usize, row: &RivalRow) -> Html {
-        let State { lang, ref runs, at: shown, .. } = *self.state;
+        let (lang, runs, shown) = (self.list.lang, self.runs, self.shown);
         let home = match row.group {
             RivalGroup::Run(at) => Some((at, runs[at].look().current())),
             RivalGroup::Branch(branch) => Some((shown, branch)),
@@ -86,7 +88,7 @@ impl RivalListView<'_> {
         let label = |verb| labelled(lang, verb, &row.title);
         html! {
             <li aria-current={is_shown.then_some("true")}>
-                <button type="button" class="rival" disabled={is_shown} onclick={self.sends(Message::Compare(CompareMessage::Choose(nth)))}>
+                <button type="button" class="rival" disabled={is_shown} onclick={on_click(CompareMessage::Choose(nth))}>
                     <span>{ &row.title }{ " " }<small>{ &row.remark }</small></span>{ " " }
                     if let Some(known) = &row.outcome { { outcome(known) } } else { <small>{ PENDING.say(lang) }</small> }
                 </button>
@@ -94,34 +96,30 @@ impl RivalListView<'_> {
                     <small>{ SHOWN.say(lang) }</small>
                 } else if let Some((at, branch)) = home {
                     <button type="button" class="link" aria-label={label(SHOW.say(lang))}
-                        onclick={self.sends(Message::Compare(CompareMessage::Show(at, branch)))}>{ SHOW.say(lang) }</button>
+                        onclick={on_click(CompareMessage::Show(at, branch))}>{ SHOW.say(lang) }</button>
                 }
                 if let RivalGroup::Run(at) = row.group {
                     <button type="button" class="quiet small" aria-label={label(CLOSE_RUN.say(lang))}
-                        onclick={self.sends(Message::Act(Act::CloseRun(OpenRun(runs[at].clone()))))}>{ icon(Icon::Close) }</button>
+                        onclick={on_click(PlayerMessage::Close(at))}>{ icon(Icon::Close) }</button>
                 }
             </li>
         }
     }
 
     fn branch_name_field(&self) -> Html {
-        let run = self.state.run().look();
+        let run = self.runs[self.shown].look();
         let branch = run.current();
-        let onchange = self.send.reform(move |event: Event| {
+        let onchange = sender(move |event: Event| {
             let input: HtmlInputElement = event.target_unchecked_into();
-            Message::Act(Act::NameBranch(branch, input.value()))
+            PlayerMessage::NameBranch(branch, input.value())
         });
         // The input has no `value`, or each outcome that arrives would overwrite what the user is typing.
         html! {
             <label class="field">
-                <span>{ BRANCH_NAME.say(self.state.lang) }</span>
+                <span>{ BRANCH_NAME.say(self.list.lang) }</span>
                 <input type="text" maxlength="60" placeholder={run.branch().name.clone()} {onchange} />
             </label>
         }
-    }
-
-    fn sends(&self, message: Message) -> Callback<MouseEvent> {
-        self.send.reform(move |_| message.clone())
     }
 }
 

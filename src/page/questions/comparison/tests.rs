@@ -1,12 +1,17 @@
+use faultline_engine::words::Lang;
+use faultline_lab::message::Topic;
 use faultline_lab::sheet::Tone;
 use faultline_lab::{Command, Runner};
 
 use super::list::RivalGroup;
 use super::*;
+use crate::page::base::message::PageMessage;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::player::scripts;
+use crate::page::questions::sheet::panel::SheetMessage;
 use crate::page::questions::weak_spots::SpotsMessage;
-use crate::page::shell::{saved, scripts};
-use crate::page::state::message::Message;
-use crate::page::state::{Act, LabAct, OpenRun, PlayAct};
+use crate::page::shell::saved;
+use crate::page::shell::state::State;
 
 const BLOCKED: &str =
     "run commit/two-phase\nat 0s submit transfer 7\nwhen bank-south promises crash transfers";
@@ -20,31 +25,27 @@ fn cut_off() -> String {
 
 fn visit(address: &str) -> State {
     let mut page = State::new(Lang::En, true);
-    page.act(Act::Follow(address.into()));
+    page.send(PageMessage::Follow(address.into()));
     page
 }
 
 fn with_script(script: &str) -> State {
     let mut page = visit("playground");
-    page.act(Act::Open(OpenRun(scripts::open(Lang::En, script).unwrap().0)));
+    page.send(PlayerMessage::Open(Box::new(scripts::open(Lang::En, script).unwrap().0)));
     page
 }
 
 fn reloaded(page: &State) -> State {
     let mut again = saved::restore(&saved::save(page), State::new(Lang::En, true)).unwrap();
-    again.act(Act::Follow(page.picture_address().unwrap_or(page.route().to_string())));
+    again.send(PageMessage::Follow(page.picture_address().unwrap_or(page.route().to_string())));
     again
 }
 
-fn press(page: &mut State, message: CompareMessage) {
-    page.update(Message::Compare(message));
-}
-
 fn choose(page: &mut State, title: &str) {
-    press(page, CompareMessage::OpenList);
-    let rows = &page.rivals.list.as_ref().unwrap().rows;
+    page.send(CompareMessage::OpenList);
+    let rows = &page.player().panel::<RivalList>().unwrap().rows;
     let nth = rows.iter().position(|row| row.title.contains(title)).expect(title);
-    press(page, CompareMessage::Choose(nth));
+    page.send(CompareMessage::Choose(nth));
 }
 
 fn answer(page: &mut State, request: &str) {
@@ -52,13 +53,13 @@ fn answer(page: &mut State, request: &str) {
     worker.ask(request);
     while worker.is_busy() {
         if let Some(report) = worker.work(|| 0.0) {
-            page.act(Act::Lab(LabAct::Answered(report)));
+            page.send(PageMessage::Worker(Some(report)));
         }
     }
 }
 
 fn headings(page: &State) -> [String; 2] {
-    let shown = page.comparison.as_ref().expect("a comparison");
+    let shown = compared(page.player()).expect("a comparison");
     [0, 1].map(|side| {
         format!("{}: {}", shown.name(side, Lang::En), shown.outcome(side, Lang::En).line())
     })
@@ -77,58 +78,61 @@ fn a_comparison_is_the_same_after_a_reload_and_in_another_browser() {
     );
     let address = page.picture_address().unwrap();
     for other in [reloaded(&page), visit(&address)] {
-        assert_eq!((headings(&other), other.runs.len()), (headings(&page), page.runs.len()));
-        assert_eq!(other.notice, None);
+        assert_eq!(
+            (headings(&other), other.cx.runs.count()),
+            (headings(&page), page.cx.runs.count())
+        );
+        assert_eq!(other.cx.notice, None);
     }
     let cut_off = visit(&address[..address.len() - 9]);
-    assert!(cut_off.comparison.is_none() && cut_off.notice.is_some());
+    assert!(compared(cut_off.player()).is_none() && cut_off.cx.notice.is_some());
 }
 
 #[test]
 fn the_address_of_a_map_carries_its_settings() {
     let mut page = with_script(UNFENCED);
-    page.update(Message::WeakSpots(SpotsMessage::Open));
+    page.send(SpotsMessage::Open);
     let mut other = visit("playground/lock/redis");
-    other.act(Act::Follow(page.picture_address().unwrap()));
+    other.send(PageMessage::Follow(page.picture_address().unwrap()));
     assert!(other.run().look().setup() == page.run().look().setup());
     assert_eq!(other.route(), page.route());
-    assert_eq!(reloaded(&page).runs.len(), page.runs.len());
+    assert_eq!(reloaded(&page).cx.runs.count(), page.cx.runs.count());
 }
 
 #[test]
 fn undo_returns_from_the_other_run_also_after_a_reload() {
     let lesson = visit("learn/the-lock-that-expired/wakes");
     for (mut page, rival) in [(with_script(BLOCKED), "3PC"), (lesson, "No lock")] {
-        let before = (page.route(), page.runs.len());
+        let before = (page.route(), page.cx.runs.count());
         choose(&mut page, rival);
-        press(&mut page, CompareMessage::Adopt);
+        page.send(CompareMessage::Adopt);
         assert!(page.title().contains(rival));
         let mut page = reloaded(&page);
-        page.act(Act::Play(PlayAct::Undo));
-        assert_eq!((page.route(), page.runs.len()), before);
-        assert!(!page.is_short_of_its_beat());
+        page.send(FreePlayMessage::Undo);
+        assert_eq!((page.route(), page.cx.runs.count()), before);
+        assert!(!page.run().is_short_of_its_beat());
     }
 }
 
 #[test]
 fn undo_returns_from_a_finding_also_after_a_reload() {
     let mut page = with_script(UNFENCED);
-    let mine = (scripts::shared(page.run()).0, page.runs.len());
-    page.act(Act::Lab(LabAct::Ask(Command::BreakAny, None)));
-    let request = page.lab.outgoing(0).last().unwrap();
+    let mine = (scripts::shared(page.run()).0, page.cx.runs.count());
+    page.send(SheetMessage::Ask(Command::BreakAny, None));
+    let request = page.cx.jobs.request(Topic::Sheet).unwrap();
     answer(&mut page, &request);
     assert!(!page.run().look().broken().is_empty());
     for mut page in [reloaded(&page), page] {
-        page.act(Act::Play(PlayAct::Undo));
-        assert_eq!((scripts::shared(page.run()).0, page.runs.len()), mine);
+        page.send(FreePlayMessage::Undo);
+        assert_eq!((scripts::shared(page.run()).0, page.cx.runs.count()), mine);
     }
 }
 
 #[test]
 fn the_list_has_no_run_that_was_never_opened() {
     let mut page = with_script(UNFENCED);
-    press(&mut page, CompareMessage::OpenList);
-    let rows = &page.rivals.list.unwrap().rows;
+    page.send(CompareMessage::OpenList);
+    let rows = &page.player().panel::<RivalList>().unwrap().rows;
     assert_eq!(rows.iter().filter(|row| matches!(row.group, RivalGroup::Run(_))).count(), 1);
 }
 
@@ -137,10 +141,10 @@ fn the_list_has_no_run_that_was_never_opened() {
 fn no_row_is_green_while_a_machine_is_cut_off_or_paused() {
     for script in [cut_off(), format!("{UNFENCED}\nwhen worker-a acquires pause worker-a")] {
         let mut page = with_script(&script);
-        press(&mut page, CompareMessage::OpenList);
-        let request = page.rivals.request.clone().unwrap();
+        page.send(CompareMessage::OpenList);
+        let request = page.cx.jobs.request(Topic::Rivals).unwrap();
         answer(&mut page, &request);
-        for row in &page.rivals.list.unwrap().rows {
+        for row in &page.player().panel::<RivalList>().unwrap().rows {
             let outcome = row.outcome.as_ref().unwrap();
             assert!(matches!(outcome.tone, Tone::Open | Tone::Bad), "{}: {outcome:?}", row.title);
         }
@@ -150,19 +154,20 @@ fn no_row_is_green_while_a_machine_is_cut_off_or_paused() {
 #[test]
 fn another_branch_ends_a_comparison_and_its_verdict() {
     let mut page = with_script(UNFENCED);
-    page.change(Timeline::fork);
+    let (player, cx) = page.player_mut();
+    player.change(cx, Timeline::fork);
     choose(&mut page, "Main");
-    assert!(page.comparison.is_some());
-    page.act(Act::Branch(BranchId(0)));
-    assert!(page.comparison.is_none());
+    assert!(compared(page.player()).is_some());
+    page.send(PlayerMessage::Branch(BranchId(0)));
+    assert!(compared(page.player()).is_none());
 }
 
 #[test]
 fn a_released_session_still_compares_with_the_run_before_its_fix() {
     let session = &std::fs::read_to_string("tests/data/released/2819c9a/compare.session").unwrap();
     let mut page = saved::restore(session, State::new(Lang::En, true)).unwrap();
-    press(&mut page, CompareMessage::WithRunBefore);
-    let comparison = page.comparison.unwrap();
+    page.send(CompareMessage::WithRunBefore);
+    let comparison = compared(page.player()).unwrap();
     assert_eq!([0, 1].map(|side| comparison.outcome(side, Lang::En).tone), [Tone::Bad, Tone::Good]);
 }
 
@@ -172,8 +177,8 @@ fn released_links_open_their_comparisons() {
     let links = links.filter_map(|line| line.split_once("\tcompare\t")?.1.split('\t').next());
     let tones = links.map(|link| {
         let mut page = State::new(Lang::En, true);
-        page.act(Act::Follow(link.into()));
-        let comparison = page.comparison.expect(link);
+        page.send(PageMessage::Follow(link.into()));
+        let comparison = compared(page.player()).expect(link);
         [0, 1].map(|side| comparison.outcome(side, Lang::En).tone)
     });
     assert_eq!(tones.collect::<Vec<_>>(), [[Tone::Good, Tone::Bad]; 2]);
@@ -183,7 +188,7 @@ fn released_links_open_their_comparisons() {
 fn a_rival_that_never_ends_is_cut_short() {
     let mut page = with_script(&cut_off());
     choose(&mut page, "Paxos Commit");
-    let comparison = page.comparison.unwrap();
+    let comparison = compared(page.player()).unwrap();
     assert!(comparison.rival.look().len() < 200);
     assert_eq!(comparison.outcome(0, Lang::En).tone, Tone::Open);
 }

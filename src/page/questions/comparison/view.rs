@@ -6,13 +6,14 @@ use faultline_engine::words::Text;
 use faultline_engine::words::narrate::protocol_title;
 use yew::prelude::*;
 
-use super::{CompareMessage, RunComparison, joined_link};
+use super::{CompareMessage, compared, joined_link};
+use crate::page::player::Player;
 use crate::page::player::diagram::TimelineView;
-use crate::page::shell::view::export::{Export, Format, use_exports};
-use crate::page::shell::view::share::{ShareLink, TIMELINE, picture_sharing, use_link};
-use crate::page::state::State;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::player::diagram::comparison::RunComparison;
+use crate::page::questions::share::export::picture::Format;
+use crate::page::questions::share::export::{Export, use_exports};
+use crate::page::questions::share::{ShareLink, TIMELINE, picture_sharing, use_link};
+use crate::page::widgets::context::{sender, use_lang};
 use crate::page::widgets::icons::{Icon, icon};
 
 pub(super) const COMPARE_WITH: Text = Text::new("Compare with…", "对比…");
@@ -25,8 +26,8 @@ const PICTURES: [(Format, Text); 2] = [
 ];
 
 /// Draws the button that opens the list and, during a comparison, the buttons that end the comparison.
-pub(crate) fn button(state: &State) -> Html {
-    html! { <CompareButtons is_comparing={state.comparison.is_some()} /> }
+pub(crate) fn button(player: &Player) -> Html {
+    html! { <CompareButtons is_comparing={compared(player).is_some()} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -36,13 +37,13 @@ struct CompareButtonsProps {
 
 #[component]
 fn CompareButtons(props: &CompareButtonsProps) -> Html {
-    let (lang, send, opener) = (use_lang(), use_send(), use_node_ref());
+    let (lang, opener) = (use_lang(), use_node_ref());
     let sends = |message| {
         let opener = opener.clone();
-        send.reform(move |_: MouseEvent| {
+        sender(move |_: MouseEvent| {
             // Move the focus to the first button, because the other two disappear when pressed.
             let _ = opener.cast::<web_sys::HtmlElement>().map(|button| button.focus());
-            Message::Compare(message)
+            message
         })
     };
     html! {
@@ -92,7 +93,7 @@ pub(crate) fn ShareComparison(
             html! {
                 <>
                     <h1>{ title }</h1>
-                    <TimelineView run={comparison.result.clone()} {lang} size={TIMELINE} fit=true act={Callback::noop()}
+                    <TimelineView run={comparison.result.clone()} {lang} size={TIMELINE} fit=true
                         comparison={Some(Rc::clone(comparison))} />
                 </>
             },

@@ -11,23 +11,30 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
-use faultline_engine::catalog::Setup;
+use faultline_engine::catalog::{Entry, Setup};
 use faultline_engine::script::Fix;
 use faultline_engine::script::fix_it::Expected;
 use faultline_engine::{Script, replay};
 use faultline_kernel::sorted;
-use faultline_lab::fix::{Declarations, FixAsk, FixReport, FixStanding, FixVerdict};
+use faultline_lab::fix::{Declarations, FixAsk, FixStanding, FixVerdict};
+use faultline_lab::message::{FromWorker, Topic};
 use faultline_lab::rivals::faults_with_restart;
 use faultline_lessons::drafts::SetupChange;
 use faultline_lessons::mistakes::{DeclaredMistake, MistakeId};
 
-use crate::page::places::playground::acts::seek_result;
-use crate::page::shell::saved::SavedTimeline;
-use crate::page::state::{Act, DisplayMode, State};
+use super::weak_spots::watched_fix;
+use super::why::{asked_why, close_why, leave_why, toggle_why};
+use crate::page::base::choices::DisplayMode;
+use crate::page::base::jobs::{Job, Jobs, WorkerNews};
+use crate::page::player::Player;
+use crate::page::player::cx::{AppliedFix, Effect, FixEvent, PageCx};
+use crate::page::player::free_play::moves::seek_result;
+use crate::page::player::panel::{Escaped, Panel};
+use crate::page::player::saved_timeline::SavedTimeline;
 
-/// An action on a fix. Each `usize` is the fix's place in [`FixList::fixes`].
+/// An action on a fix. Each `usize` is the fix's index in [`FixList::fixes`].
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum FixesMessage {
+pub enum FixesMessage {
     Open(usize),
     /// Change the setup, and replay the user's faults.
     Apply(usize),
@@ -37,29 +44,31 @@ pub(crate) enum FixesMessage {
     Retry,
 }
 
-/// The fixes of the mistake that Why? named last, and the request for their verdicts.
-#[derive(Clone, Default, PartialEq)]
-pub(crate) struct Fixes {
-    /// The list outlasts Why? once it has all verdicts, so that Undo finds them again.
+/// The fixes of the mistake that Why? named last. They outlast Why?, so that a fix that was applied gets its verdict, and
+/// Undo finds them again.
+#[derive(Clone, Default)]
+struct WhyFixes {
     list: Option<Rc<FixList>>,
-    pub(crate) request: Option<Rc<str>>,
-    number: u32,
     way_back: Option<WayBack>,
 }
 
 /// The explanation from which a fix was applied or watched.
-#[derive(Clone, PartialEq)]
+#[derive(Clone)]
 struct WayBack {
     /// The undo entry that this created.
     entry: Rc<SavedTimeline>,
     law: &'static str,
-    /// The fix, with the number of its request and its place in that.
+    /// The explanation's link, which the browser's Back leads to.
+    link: Option<String>,
+    /// The fix, with its job and its index in that.
     listed: ListedFix,
-    place: (u32, usize),
+    asked_as: (Option<Job>, usize),
     /// The setup of the run that it led to.
     setup: Setup,
-    /// The mistake and the change of the setup, if the fix was applied.
-    applied: Option<(MistakeId, SetupChange)>,
+    /// The fix as it was applied, if it was.
+    applied: Option<AppliedFix>,
+    /// The protocol of the draft in which that was done.
+    draft: Option<&'static Entry>,
 }
 
 #[derive(Clone, PartialEq)]
@@ -74,6 +83,7 @@ pub(crate) struct FixList {
     chosen: Option<usize>,
     /// Whether the worker could not be started.
     has_failed: bool,
+    job: Option<Job>,
 }
 
 #[derive(Clone, PartialEq)]
@@ -83,11 +93,38 @@ struct ListedFix {
 }
 
 impl FixList {
+    #[inline(never)]
+    fn ask(
+        jobs: &mut Jobs,
+        mistake: &'static DeclaredMistake,
+        setup: Setup,
+        unfound: Vec<MistakeId>,
+    ) -> FixList {
+        let listed = Declarations::of(&[&setup]).fixes(mistake, &setup);
+        let job = listed
+            .as_ref()
+            .map(|listed| jobs.start(Topic::Fixes, &|number| FixAsk::judge_all(number, listed)));
+        let row = |mut fix: Fix| {
+            // A lesson's reason for such a fix tells what remains.
+            if fix.expected == Some(Expected::Remains) && !unfound.is_empty() {
+                fix.because = Default::default();
+            }
+            ListedFix { fix, verdict: None }
+        };
+        let fixes = listed.into_iter().flat_map(|listed| listed.fixes).map(row).collect();
+        FixList { mistake: mistake.id, setup, unfound, fixes, chosen: None, has_failed: false, job }
+    }
+
+    /// Tells whether another section's list has taken the worker.
+    fn is_lost(&self, jobs: &Jobs) -> bool {
+        self.is_pending() && self.job.is_some_and(|job| !jobs.is_running(job))
+    }
+
     fn is_pending(&self) -> bool {
         !self.has_failed && self.fixes.iter().any(|listed| listed.verdict.is_none())
     }
 
-    /// Lists the fixes' places, the best first. Until all have a verdict, the order is the expected one, so that a row
+    /// Lists the fixes' indices, the best first. Until all have a verdict, the order is the expected one, so that a row
     /// moves at most once.
     fn best_first(&self) -> Vec<usize> {
         let mut order = Vec::from_iter(0..self.fixes.len());
@@ -97,7 +134,7 @@ impl FixList {
         order
     }
 
-    /// Returns the place of the fix whose card is open.
+    /// Returns the index of the fix whose card is open.
     fn open(&self) -> Option<usize> {
         self.chosen.or_else(|| self.best_first().first().copied())
     }
@@ -106,6 +143,13 @@ impl FixList {
 impl ListedFix {
     fn standing(&self) -> FixStanding {
         self.verdict.as_ref().map_or(FixStanding::Undecided, FixVerdict::standing)
+    }
+
+    /// Tells whether the fix is known, or else expected, to end its mistake.
+    fn works(&self) -> bool {
+        self.verdict
+            .as_ref()
+            .map_or(self.fix.expected.is_some() && !self.is_wrong(), FixVerdict::ends_mistake)
     }
 
     /// Tells whether the fix is known, or else expected, to be wrong.
@@ -117,195 +161,212 @@ impl ListedFix {
     }
 }
 
-impl Fixes {
-    pub(crate) fn fail(&mut self) {
-        if let Some(list) = self.list.as_mut().filter(|list| list.is_pending()) {
-            Rc::make_mut(list).has_failed = true;
-        }
-    }
+/// Returns the mistake to fix. A lesson and a challenge ask for the fix before they tell it.
+fn mistake_to_fix(player: &Player, cx: &PageCx) -> Option<&'static DeclaredMistake> {
+    let mistake = asked_why(player)?.explanation.culprits.first()?.declared()?;
+    let is_asked = player.run(cx).lesson_state().is_some() || player.run(cx).challenge.is_some();
+    let is_own_code = player.run(cx).look().setup().entry.knobs.run_programs();
+    (!is_asked && !is_own_code && cx.window.mode != DisplayMode::Embedded).then_some(mistake)
+}
 
-    pub(crate) fn receive(&mut self, report: FixReport) {
-        if let Some(back) = &mut self.way_back
-            && back.place == (report.number, report.nth)
-        {
-            back.listed.verdict.clone_from(&report.verdict);
-        }
-        if report.number == self.number
-            && let Some(mut verdict) = report.verdict
-            && let Some(list) = self.list.as_mut().map(Rc::make_mut)
-            && let Some(listed) = list.fixes.get_mut(report.nth)
-        {
-            verdict.hide(&list.unfound);
-            listed.verdict = Some(verdict);
-        }
-    }
+/// Returns the fixes that stand under Why?.
+pub(crate) fn fix_list(player: &Player, cx: &PageCx) -> Option<Rc<FixList>> {
+    mistake_to_fix(player, cx).and(player.panel::<WhyFixes>()?.list.clone())
+}
 
-    #[inline(never)]
-    fn ask(&mut self, mistake: &'static DeclaredMistake, setup: Setup, unfound: Vec<MistakeId>) {
-        let listed = Declarations::of(&[&setup]).fixes(mistake, &setup);
-        self.number += 1;
-        if let Some(listed) = &listed {
-            self.request = Some(FixAsk::judge_all(self.number, listed).into());
+/// Keeps the list in step with Why?, and stops the worker if nobody waits for its verdicts.
+pub(crate) fn renew_fixes(player: &mut Player, cx: &mut PageCx) {
+    let wanted = mistake_to_fix(player, cx).map(|mistake| {
+        let mut unfound = player.hidden_mistakes().to_vec();
+        unfound.retain(|other| *other != mistake.id);
+        (mistake, player.run(cx).look().setup().clone(), unfound)
+    });
+    let fixes = player.panel::<WhyFixes>().unwrap_or_default();
+    let is_awaited = || {
+        way_back_to_why(player, cx)
+            .or(fixes.way_back.clone().filter(|back| back.applied.is_some()))
+            .is_some_and(|back| back.listed.verdict.is_none())
+    };
+    let is_kept = match (&fixes.list, &wanted) {
+        (Some(list), Some((mistake, setup, unfound))) => {
+            (list.mistake, &list.setup, &list.unfound) == (mistake.id, setup, unfound)
+                && !list.is_lost(&cx.jobs)
         }
-        let row = |mut fix: Fix| {
-            // A lesson's reason for such a fix tells what remains.
-            if fix.expected == Some(Expected::Remains) && !unfound.is_empty() {
-                fix.because = Default::default();
-            }
-            ListedFix { fix, verdict: None }
-        };
-        let fixes = listed.into_iter().flat_map(|listed| listed.fixes).map(row).collect();
-        let list =
-            FixList { mistake: mistake.id, setup, unfound, fixes, chosen: None, has_failed: false };
-        self.list = Some(Rc::new(list));
+        (Some(list), None) => !list.has_failed && (!list.is_pending() || is_awaited()),
+        (None, _) => wanted.is_none(),
+    };
+    if !is_kept {
+        let list = wanted.map(|(mistake, setup, unfound)| {
+            Rc::new(FixList::ask(&mut cx.jobs, mistake, setup, unfound))
+        });
+        player.open_panel(cx, Rc::new(WhyFixes { list, way_back: fixes.way_back.clone() }));
     }
 }
 
-impl State {
-    /// Returns the mistake to fix. A lesson and a challenge ask for the fix before they tell it.
-    fn mistake_to_fix(&self) -> Option<&'static DeclaredMistake> {
-        let mistake = self.asked_why()?.explanation.culprits.first()?.declared()?;
-        let is_asked = self.run().lesson_state().is_some() || self.challenge_shown().is_some();
-        let is_own_code = self.run().look().setup().entry.knobs.run_programs();
-        (!is_asked && !is_own_code && self.guise != DisplayMode::Embedded).then_some(mistake)
-    }
-
-    /// Returns the fixes that stand under Why?.
-    pub(crate) fn fix_list(&self) -> Option<&Rc<FixList>> {
-        self.mistake_to_fix().and(self.fixes.list.as_ref())
-    }
-
-    /// Keeps the list in step with Why?, and stops the worker if nobody waits for its verdicts.
-    pub(crate) fn renew_fixes(&mut self) {
-        let wanted = self.mistake_to_fix().map(|mistake| {
-            let mut unfound = self.unfound_mistakes();
-            unfound.retain(|other| *other != mistake.id);
-            (mistake, self.run().look().setup().clone(), unfound)
-        });
-        let is_awaited = self.fix_in_run().is_some_and(|(_, verdict)| verdict.is_none());
-        let is_stale = |list: &mut Rc<FixList>| match &wanted {
-            Some((mistake, setup, unfound)) => {
-                (list.mistake, &list.setup, &list.unfound) != (mistake.id, setup, unfound)
-            }
-            None => list.is_pending() && !is_awaited || list.has_failed,
-        };
-        if self.fixes.list.take_if(is_stale).is_some_and(|list| list.is_pending()) {
-            self.fixes.request = Some(FixAsk::stop_all().into());
-        }
-        if self.fixes.list.is_none()
-            && let Some((mistake, setup, unfound)) = wanted
+#[inline(never)]
+pub(crate) fn update_fixes(player: &mut Player, cx: &mut PageCx, message: FixesMessage) {
+    let Some(list) = fix_list(player, cx) else { return };
+    match message {
+        FixesMessage::Retry | FixesMessage::Open(_)
+            if let Some(fixes) = player.panel_mut::<WhyFixes>() =>
         {
-            self.fixes.ask(mistake, setup, unfound);
-        }
-    }
-
-    #[inline(never)]
-    pub(crate) fn update_fixes(&mut self, message: FixesMessage) {
-        let Some(list) = self.fix_list().cloned() else { return };
-        match message {
-            FixesMessage::Retry => self.fixes.list = None,
-            FixesMessage::Open(nth) => {
-                self.fixes.list =
-                    Some(Rc::new(FixList { chosen: Some(nth), ..FixList::clone(&list) }));
-            }
-            FixesMessage::Apply(nth) if let Some(listed) = list.fixes.get(nth) => {
-                self.leave_why_for(listed, nth, State::apply_fix);
-                let change =
-                    SetupChange::of_fix(&listed.fix, &list.setup, self.run().look().setup());
-                if let Some(back) = &mut self.fixes.way_back {
-                    back.applied = Some((list.mistake, change));
+            fixes.list = match message {
+                FixesMessage::Open(nth) => {
+                    Some(Rc::new(FixList { chosen: Some(nth), ..FixList::clone(&list) }))
                 }
-            }
-            FixesMessage::Watch(nth)
-                if let Some(listed) = list.fixes.get(nth)
-                    && let Some(text) = listed.verdict.as_ref().and_then(|it| it.run.as_ref())
-                    && let Ok(script) = Script::parse(text) =>
-            {
-                self.leave_why_for(listed, nth, |state, _| state.watch_outside_draft(&script));
-            }
-            FixesMessage::Apply(_) | FixesMessage::Watch(_) => {}
+                _ => None,
+            };
         }
+        FixesMessage::Apply(nth) if nth < list.fixes.len() => {
+            leave_why_for(player, cx, &list, nth, None)
+        }
+        FixesMessage::Watch(nth)
+            if let Some(listed) = list.fixes.get(nth)
+                && let Some(text) = listed.verdict.as_ref().and_then(|it| it.run.as_ref())
+                && let Ok(script) = Script::parse(text) =>
+        {
+            leave_why_for(player, cx, &list, nth, Some(script))
+        }
+        _ => {}
     }
+}
 
-    /// Closes Why? and lets `change` replace the run. Undo returns to both.
-    fn leave_why_for(
-        &mut self,
-        listed: &ListedFix,
-        nth: usize,
-        change: impl FnOnce(&mut State, &Fix),
-    ) {
-        let law = self.asked_why().map_or("", |why| why.law_name());
-        self.close_why();
-        change(self, &listed.fix);
-        self.runs[self.at].guide.task = None;
-        let entry = self.run().earlier.last().cloned();
-        let (place, setup) = ((self.fixes.number, nth), self.run().look().setup().clone());
-        self.fixes.way_back = entry.map(|entry| WayBack {
+/// Closes Why?, and plays the `watched` run of a fix, or else applies the fix. Undo returns to Why?.
+fn leave_why_for(
+    player: &mut Player,
+    cx: &mut PageCx,
+    list: &FixList,
+    nth: usize,
+    watched: Option<Script>,
+) {
+    let (Some(why), listed) = (asked_why(player), list.fixes[nth].clone()) else { return };
+    close_why(player, cx);
+    match &watched {
+        Some(script) => player.watch_from_first_fault(cx, script.play().timeline, Vec::new()),
+        None => apply_fix(player, cx, &listed.fix),
+    }
+    let run = player.run_mut(cx);
+    (run.guide.task, run.has_new_fix) = (None, watched.is_none());
+    let setup = run.look().setup().clone();
+    let applied = run.has_new_fix.then(|| AppliedFix {
+        mistake: list.mistake,
+        change: SetupChange::of_fix(&listed.fix, &list.setup, &setup),
+        from: list.setup.clone(),
+        to: setup.clone(),
+        works: listed.works(),
+    });
+    let (entry, draft) =
+        (run.earlier.last().cloned(), run.draft.as_ref().map(|draft| draft.setup.entry));
+    if let Some((draft, applied)) = draft.zip(applied.clone()) {
+        cx.queue(Effect::Draft(draft, FixEvent::Applied(applied)));
+    }
+    if let Some(fixes) = player.panel_mut::<WhyFixes>() {
+        fixes.way_back = entry.map(|entry| WayBack {
             entry,
-            law,
-            listed: listed.clone(),
-            place,
+            law: why.law_name(),
+            link: why.link.clone(),
+            listed,
+            asked_as: (list.job, nth),
             setup,
-            applied: None,
+            applied,
+            draft,
         });
     }
+}
 
-    fn apply_fix(&mut self, fix: &Fix) {
-        let old = self.run().look();
-        let faults = faults_with_restart(&old, fix.restart());
-        let (mut new, lapses) = replay::played_out(&old, &faults, fix.setup(old.setup()));
-        drop(old);
-        seek_result(&mut new);
-        let result = new.position();
-        self.revise((new, lapses));
-        self.perform(Act::Seek(result));
+fn apply_fix(player: &mut Player, cx: &mut PageCx, fix: &Fix) {
+    let old = player.run(cx).look();
+    let faults = faults_with_restart(&old, fix.restart());
+    let (mut new, lapses) = replay::played_out(&old, &faults, fix.setup(old.setup()));
+    drop(old);
+    seek_result(&mut new);
+    let result = new.position();
+    player.revise(cx, (new, lapses));
+    player.seek(cx, result);
+}
+
+fn way_back_to_why(player: &Player, cx: &PageCx) -> Option<WayBack> {
+    let last = player.run(cx).earlier.last()?;
+    player.panel::<WhyFixes>()?.way_back.clone().filter(|back| Rc::ptr_eq(&back.entry, last))
+}
+
+/// Names the fix of Why? or of Weak spots that the shown run has, with its verdict if that is known.
+pub(crate) fn fix_in_run(player: &Player, cx: &PageCx) -> Option<(String, Option<FixVerdict>)> {
+    // A restart is no part of the setup, so it ends with the next change. A draft lists its fixes itself,
+    // and a run that it shows is about something else.
+    let is_kept = |back: &WayBack| {
+        back.listed.fix.restart().is_none()
+            && player.run(cx).is_free()
+            && player.run(cx).draft.is_none()
+            && player.run(cx).earlier.last().is_none_or(|before| before.draft.is_none())
+            && back.setup == *player.run(cx).look().setup()
+    };
+    let back = way_back_to_why(player, cx)
+        .or_else(|| player.panel::<WhyFixes>()?.way_back.clone().filter(is_kept));
+    let of_why =
+        back.map(|WayBack { listed, .. }| (listed.fix.title.say(cx.lang()).into(), listed.verdict));
+    watched_fix(player, cx).or(of_why)
+}
+
+pub(crate) fn has_just_applied_fix(player: &Player, cx: &PageCx) -> bool {
+    way_back_to_why(player, cx).is_some_and(|back| back.applied.is_some())
+}
+
+/// Tells whether the last change has applied a fix that is not known, or expected, to be wrong.
+pub(crate) fn has_just_applied_working_fix(player: &Player, cx: &PageCx) -> bool {
+    way_back_to_why(player, cx)
+        .is_some_and(|back| back.applied.is_some() && !back.listed.is_wrong())
+}
+
+/// Tells whether Undo would lead to the explanation with this link.
+pub(crate) fn is_why_behind_undo(player: &Player, cx: &PageCx, link: &str) -> bool {
+    way_back_to_why(player, cx).is_some_and(|back| back.link.as_deref() == Some(link))
+}
+
+impl Panel for WhyFixes {
+    fn escape(&self, _: &mut Player, _: &mut PageCx) -> Escaped {
+        Escaped::Ignored
     }
 
-    fn way_back_to_why(&self) -> Option<&WayBack> {
-        let last = self.run().earlier.last()?;
-        self.fixes.way_back.as_ref().filter(|back| Rc::ptr_eq(&back.entry, last))
+    fn set_shown(&self, _: &mut Player, _: bool) -> bool {
+        true
     }
 
-    /// Names the fix of Why? or of Weak spots that the shown run has, with its verdict if that is known.
-    pub(crate) fn fix_in_run(&self) -> Option<(String, Option<&FixVerdict>)> {
-        // A restart is no part of the setup, so it ends with the next change. A draft lists its fixes itself,
-        // and a run that it shows is about something else.
-        let is_kept = |back: &&WayBack| {
-            back.listed.fix.restart().is_none()
-                && self.is_free()
-                && self.run().draft.is_none()
-                && self.run().earlier.last().is_none_or(|before| before.draft.is_none())
-                && back.setup == *self.run().look().setup()
-        };
-        let back = self.way_back_to_why().or(self.fixes.way_back.as_ref().filter(is_kept));
-        let of_why = back.map(|WayBack { listed, .. }| {
-            (listed.fix.title.say(self.lang).into(), listed.verdict.as_ref())
-        });
-        self.watched_fix().or(of_why)
-    }
-
-    pub(crate) fn has_just_applied_fix(&self) -> bool {
-        self.way_back_to_why().is_some_and(|back| back.applied.is_some())
-    }
-
-    /// Tells whether the last change has applied a fix that is not known, or expected, to be wrong.
-    pub(crate) fn has_just_applied_working_fix(&self) -> bool {
-        self.way_back_to_why().is_some_and(|back| back.applied.is_some() && !back.listed.is_wrong())
-    }
-
-    /// Returns the mistake and the change of the fix that was applied last, once its verdict says that it ends the mistake.
-    pub(crate) fn applied_working_fix(&self) -> Option<(MistakeId, SetupChange)> {
-        let back = self.fixes.way_back.as_ref()?;
-        let is_in_run = back.setup == *self.run().look().setup();
-        if is_in_run && back.listed.verdict.as_ref()?.ends_mistake() {
-            back.applied.clone()
-        } else {
-            None
+    fn after_undo(&self, player: &mut Player, cx: &mut PageCx, entry: &Rc<SavedTimeline>) {
+        if let Some(back) = self.way_back.as_ref().filter(|back| Rc::ptr_eq(&back.entry, entry)) {
+            player.panel_mut::<WhyFixes>().into_iter().for_each(|fixes| fixes.way_back = None);
+            leave_why(player, cx);
+            toggle_why(player, cx, back.law, None);
         }
     }
 
-    /// Returns the law whose Why? Undo would lead back to.
-    pub(crate) fn why_behind_undo(&self) -> Option<&'static str> {
-        self.way_back_to_why().map(|back| back.law)
+    fn job(&self) -> Option<Job> {
+        self.list.as_ref().filter(|list| list.is_pending())?.job
+    }
+
+    fn receive(&self, player: &mut Player, cx: &mut PageCx, news: WorkerNews) {
+        let (Some(job), None | Some(FromWorker::Fixes(_))) = (self.job(), news) else { return };
+        let Some(WhyFixes { list: Some(list), way_back }) = player.panel_mut() else { return };
+        let list = Rc::make_mut(list);
+        let Some(FromWorker::Fixes(report)) = news else { return list.has_failed = true };
+        let Some(mut verdict) = report.verdict.clone().filter(|_| report.number == job.number)
+        else {
+            return;
+        };
+        verdict.hide(&list.unfound);
+        if let Some(back) =
+            way_back.as_mut().filter(|back| back.asked_as == (Some(job), report.nth))
+        {
+            back.listed.verdict = Some(verdict.clone());
+            if let Some((draft, applied)) = back.draft.zip(back.applied.clone()) {
+                cx.queue(Effect::Draft(
+                    draft,
+                    FixEvent::Judged(AppliedFix { works: back.listed.works(), ..applied }),
+                ));
+            }
+        }
+        if let Some(listed) = list.fixes.get_mut(report.nth) {
+            listed.verdict = Some(verdict);
+        }
     }
 }

@@ -3,9 +3,11 @@ use faultline_engine::words::Lang;
 use faultline_lab::Runner;
 
 use super::*;
-use crate::page::shell::scripts;
-use crate::page::state::message::Message;
-use crate::page::state::{LabAct, OpenRun, PlayAct};
+use crate::page::base::message::PageMessage;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::player::{PlayerMessage, scripts};
+use crate::page::questions::why::{OpenWhy, WhyMessage};
+use crate::page::shell::state::State;
 
 impl FixList {
     /// Lists the setup that each fix leads to.
@@ -23,29 +25,29 @@ impl FixList {
 }
 
 fn press_why(page: &mut State) {
-    page.update(Message::Act(Act::Why { law: String::new(), found: None }));
+    page.send(WhyMessage::Toggle { law: String::new(), found: None });
 }
 
 /// Plays a protocol's first suggestion, and asks Why?.
 fn explained(protocol: &str) -> State {
     let mut page = State::new(Lang::En, true);
-    page.act(Act::Follow(format!("playground/{protocol}")));
-    page.act(Act::Play(PlayAct::Approach(0)));
+    page.send(PageMessage::Follow(format!("playground/{protocol}")));
+    page.send(FreePlayMessage::Approach(0));
     press_why(&mut page);
     page
 }
 
 fn let_worker_answer(page: &mut State) {
     let mut worker = Runner::default();
-    worker.ask(page.fixes.request.as_ref().unwrap());
+    worker.ask(page.cx.jobs.request(Topic::Fixes).as_ref().unwrap());
     while worker.is_busy() {
         let report = worker.work(|| 0.0);
-        page.act(Act::Lab(LabAct::Answered(report.unwrap_or_default())));
+        page.send(PageMessage::Worker(Some(report.unwrap_or_default())));
     }
 }
 
 fn standings(page: &State) -> Vec<&'static str> {
-    let list = page.fix_list().unwrap();
+    let list = fix_list(page.player(), &page.cx).unwrap();
     list.best_first().iter().map(|nth| list.fixes[*nth].standing().name()).collect()
 }
 
@@ -60,33 +62,40 @@ fn apply_replays_the_pause_and_undo_returns_to_why_with_its_verdicts() {
     let_worker_answer(&mut page);
     let judged = ["holds", "conditional", "refuted", "refuted", "refuted"];
     assert_eq!(standings(&page), judged);
-    page.update(Message::Fixes(FixesMessage::Apply(0)));
-    assert!(page.why.is_none() && page.run().look().setup().settings.is("key", "per-order"));
+    page.send(FixesMessage::Apply(0));
+    assert!(
+        page.player().panel::<OpenWhy>().is_none()
+            && page.run().look().setup().settings.is("key", "per-order")
+    );
     assert_eq!((charges(&page), RunFault::all(&page.run().look()).len()), (1, 1));
-    page.act(Act::Play(PlayAct::Undo));
+    page.send(FreePlayMessage::Undo);
     assert_eq!((charges(&page), standings(&page)), (2, judged.into()));
 
-    page.update(Message::Fixes(FixesMessage::Watch(2)));
+    page.send(FixesMessage::Watch(2));
     assert!(page.run().look().setup().settings.is("recheck", "on") && charges(&page) == 2);
-    assert_eq!(page.fix_in_run().unwrap().0, "Check the lock again first");
-    page.act(Act::Play(PlayAct::Undo));
+    assert_eq!(fix_in_run(page.player(), &page.cx).unwrap().0, "Check the lock again first");
+    page.send(FreePlayMessage::Undo);
     assert_eq!(standings(&page), judged);
 }
 
 #[test]
 fn a_wrong_fix_that_passes_the_run_keeps_its_verdict_even_if_applied_early() {
     let mut page = explained("lock/redis");
-    page.update(Message::Fixes(FixesMessage::Apply(2)));
+    page.send(FixesMessage::Apply(2));
     let_worker_answer(&mut page);
-    let (_, verdict) = page.fix_in_run().unwrap();
+    let (_, verdict) = fix_in_run(page.player(), &page.cx).unwrap();
     assert_eq!((charges(&page), verdict.unwrap().standing()), (1, FixStanding::Refuted));
 }
 
 #[test]
 fn a_restart_is_applied_to_the_users_crash() {
     let mut page = explained("commit/two-phase");
-    let restart = page.fix_list().unwrap().fixes.iter().position(|it| it.fix.restart().is_some());
-    page.update(Message::Fixes(FixesMessage::Apply(restart.unwrap())));
+    let restart = fix_list(page.player(), &page.cx)
+        .unwrap()
+        .fixes
+        .iter()
+        .position(|it| it.fix.restart().is_some());
+    page.send(FixesMessage::Apply(restart.unwrap()));
     let run = page.run().look();
     assert!(
         RunFault::all(&run)[0].lasts.is_some() && run.broken().is_empty() && !run.is_unsettled()
@@ -96,23 +105,23 @@ fn a_restart_is_applied_to_the_users_crash() {
 #[test]
 fn leaving_why_stops_the_worker_and_a_failed_worker_can_be_asked_again() {
     let mut page = explained("lock/redis");
-    page.act(Act::Lab(LabAct::Failed));
-    assert!(page.fix_list().unwrap().has_failed);
-    page.update(Message::Fixes(FixesMessage::Retry));
-    assert!(page.fix_list().unwrap().is_pending());
+    page.send(PageMessage::Worker(None));
+    assert!(fix_list(page.player(), &page.cx).unwrap().has_failed);
+    page.send(FixesMessage::Retry);
+    assert!(fix_list(page.player(), &page.cx).unwrap().is_pending());
     press_why(&mut page);
-    assert_eq!(page.fixes.request.as_deref(), Some(&*FixAsk::stop_all()));
+    assert_eq!(page.cx.jobs.request(Topic::Fixes).as_deref(), Some(&*FixAsk::stop_all()));
 }
 
 #[test]
 fn a_limit_without_a_cure_has_an_empty_list_and_a_lesson_has_none() {
     let mut page = State::new(Lang::En, true);
     let script = "run lock/redis\nat 0s crash redis\nat 0s submit order 42\nplay until quiet";
-    page.act(Act::Open(OpenRun(scripts::open(Lang::En, script).unwrap().0)));
-    page.act(Act::ToEnd);
+    page.send(PlayerMessage::Open(Box::new(scripts::open(Lang::En, script).unwrap().0)));
+    page.send(PlayerMessage::ToEnd);
     press_why(&mut page);
-    assert!(page.fix_list().unwrap().fixes.is_empty());
-    page.act(Act::Follow("learn/the-lock-that-expired/damage".into()));
+    assert!(fix_list(page.player(), &page.cx).unwrap().fixes.is_empty());
+    page.send(PageMessage::Follow("learn/the-lock-that-expired/damage".into()));
     press_why(&mut page);
-    assert!(page.asked_why().is_some() && page.fix_list().is_none());
+    assert!(asked_why(page.player()).is_some() && fix_list(page.player(), &page.cx).is_none());
 }

@@ -5,8 +5,8 @@ use faultline_engine::words::{Lang, Text};
 use faultline_lab::fix::{FixStanding, FixVerdict, SEARCHING};
 use yew::prelude::*;
 
-use crate::page::shell::place::Place;
-use crate::page::shell::route::Route;
+use crate::page::base::route::Route;
+use crate::page::base::section::Section;
 use crate::page::widgets::context::Link;
 use crate::page::widgets::icons::{Icon, icon};
 
@@ -43,8 +43,8 @@ impl VerdictView<'_> {
         html! { <span class="fix-verdict" data-standing={self.standing()}>{ icon(sign) }<span>{ words }</span></span> }
     }
 
-    /// Draws what is still possible under the fix, and the lesson about that, which opens in `place`.
-    pub(crate) fn remarks(self, place: Place) -> Option<Html> {
+    /// Draws what is still possible under the fix, and the lesson about that, which opens in `section`.
+    pub(crate) fn remarks(self, section: Section) -> Option<Html> {
         let (lang, verdict) = (self.lang, self.verdict?);
         Some(html! {
             <>
@@ -52,7 +52,7 @@ impl VerdictView<'_> {
                 if let Some(lesson) = verdict.lesson.as_deref().and_then(faultline_lessons::find) {
                     <p>
                         { LESSON.say(lang) }
-                        <Link to={Route::Lesson { place, id: lesson.id.into(), part: String::new() }}>{ lesson.title(lang) }</Link>
+                        <Link to={Route::Lesson { section, id: lesson.id.into(), part: String::new() }}>{ lesson.title(lang) }</Link>
                     </p>
                 }
             </>

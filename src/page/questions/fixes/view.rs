@@ -13,13 +13,13 @@ use yew::prelude::*;
 
 use super::diff::CodeDiff;
 use super::verdict::{ATTACK_AGAIN, NO_WORKER, VerdictView};
-use super::{FixList, FixesMessage};
-use crate::page::places::learn::fix::view::TITLE;
+use super::{FixList, FixesMessage, fix_in_run, fix_list};
+use crate::page::base::section::Section;
+use crate::page::player::Player;
+use crate::page::player::cx::PageCx;
 use crate::page::player::run::Run;
-use crate::page::shell::place::Place;
-use crate::page::state::State;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::questions::why::asked_why;
+use crate::page::widgets::context::{on_press, use_lang};
 use crate::page::widgets::icons::{Icon, icon};
 
 const APPLY: Text = Text::new("Apply, and replay my faults", "应用，并重放我的故障");
@@ -46,20 +46,19 @@ struct CardProps {
 }
 
 /// Draws the fixes, if Why? has any to show.
-pub(crate) fn fixes_under_why(state: &State) -> Html {
-    let shown = state.fix_list().zip(state.asked_why());
-    shown.map(|(list, why)| panel(list, why.asked())).unwrap_or_default()
+pub(crate) fn fixes_under_why(player: &Player, cx: &PageCx) -> Html {
+    let shown = fix_list(player, cx).zip(asked_why(player));
+    shown.map(|(list, why)| panel(&list, why.asked())).unwrap_or_default()
 }
 
 /// Names the fix that the shown run has, with its verdict: a run that passes does not make a fix right.
-/// A finished draft has one verdict on the whole result instead.
-pub(crate) fn fix_note(state: &State) -> Html {
-    let fix = state.fix_in_run().filter(|_| !state.has_finished_draft());
+pub(crate) fn fix_note(player: &Player, cx: &PageCx) -> Html {
+    let fix = fix_in_run(player, cx);
     let Some((title, verdict)) = fix else { return Html::default() };
     html! {
         <p class="fix-note" role="note">
-            <span>{ labelled(state.lang, WITH_FIX.say(state.lang), &title) }</span>
-            if verdict.is_some() { { VerdictView { lang: state.lang, verdict }.line(None) } }
+            <span>{ labelled(cx.lang(), WITH_FIX.say(cx.lang()), &title) }</span>
+            if verdict.is_some() { { VerdictView { lang: cx.lang(), verdict: verdict.as_ref() }.line(None) } }
         </p>
     }
 }
@@ -99,7 +98,7 @@ fn FixPanel(FixesProps { list, run }: &FixesProps) -> Html {
 
 #[component]
 fn FixCard(CardProps { list, run, nth }: &CardProps) -> Html {
-    let (lang, send, nth) = (use_lang(), use_send(), *nth);
+    let (lang, nth) = (use_lang(), *nth);
     let (listed, is_open) = (&list.fixes[nth], list.open() == Some(nth));
     let (fix, view) = (&listed.fix, VerdictView { lang, verdict: listed.verdict.as_ref() });
     let replayed = use_memo(is_open.then(|| (run.clone(), fix.clone(), lang)), |asked| {
@@ -111,15 +110,6 @@ fn FixCard(CardProps { list, run, nth }: &CardProps) -> Html {
             show_whole(card);
         }
     });
-    // A second click would land on whatever has moved under the pointer.
-    let sends = |message| {
-        let send = send.clone();
-        move |event: MouseEvent| {
-            if event.detail() != 2 {
-                send.emit(Message::Fixes(message));
-            }
-        }
-    };
     let is_lost = list.has_failed && listed.verdict.is_none();
     let line = view.line(is_lost.then_some(NO_WORKER));
     let body = || {
@@ -130,7 +120,7 @@ fn FixCard(CardProps { list, run, nth }: &CardProps) -> Html {
             false => APPLY,
         };
         let watch = listed.verdict.as_ref().and_then(|it| it.run.as_ref()).map(|_| html! {
-            <button type="button" name="watch" class={if is_wrong { "primary" } else { "link" }} onclick={sends(FixesMessage::Watch(nth))}>
+            <button type="button" name="watch" class={if is_wrong { "primary" } else { "link" }} onclick={on_press(FixesMessage::Watch(nth))}>
                 { if is_wrong { BEATING_RUN } else { REMAINING_RUN }.say(lang) }
             </button>
         });
@@ -147,11 +137,11 @@ fn FixCard(CardProps { list, run, nth }: &CardProps) -> Html {
                     if let Some(outcome) = &*replayed { <p class="fix-replay">{ labelled(lang, my_run(outcome).say(lang), &outcome.line()) }</p> }
                     <div class="fix-buttons">
                         if is_wrong { { watch.clone() } }
-                        <button type="button" name="apply" class={(!is_wrong).then_some("primary")} onclick={sends(FixesMessage::Apply(nth))}>{ apply.say(lang) }</button>
-                        if is_lost { <button type="button" onclick={sends(FixesMessage::Retry)}>{ icon(Icon::Bolt) }{ ATTACK_AGAIN.say(lang) }</button> }
+                        <button type="button" name="apply" class={(!is_wrong).then_some("primary")} onclick={on_press(FixesMessage::Apply(nth))}>{ apply.say(lang) }</button>
+                        if is_lost { <button type="button" onclick={on_press(FixesMessage::Retry)}>{ icon(Icon::Bolt) }{ ATTACK_AGAIN.say(lang) }</button> }
                     </div>
                     if is_decided && !fix.because.is_empty() { <p class="fix-because">{ fix.because.say(lang) }</p> }
-                    { view.remarks(Place::Learn) }
+                    { view.remarks(Section::Learn) }
                     <div class="fix-buttons">if !is_wrong { { watch } }{ view.bounds(true) }</div>
                 </div>
             </>
@@ -159,7 +149,7 @@ fn FixCard(CardProps { list, run, nth }: &CardProps) -> Html {
     };
     html! {
         <li class={classes!("fix-card", is_open.then_some("open"))} ref={card}>
-            <button type="button" aria-expanded={is_open.to_string()} onclick={sends(FixesMessage::Open(nth))}>
+            <button type="button" aria-expanded={is_open.to_string()} onclick={on_press(FixesMessage::Open(nth))}>
                 <b>{ fix.title.say(lang) }</b>{ " " }
                 if !is_open { { line.clone() } }
             </button>
@@ -186,3 +176,5 @@ fn show_whole(card: &NodeRef) {
         part.scroll_into_view_with_scroll_into_view_options(&options);
     }
 }
+
+pub(crate) const TITLE: Text = Text::new("Fix it", "动手修复");

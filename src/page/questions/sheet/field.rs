@@ -4,8 +4,8 @@ use faultline_lab::sheet::{Field, Kind};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::page::state::{Act, LabAct};
-use crate::page::widgets::context::use_act;
+use super::panel::SheetMessage;
+use crate::page::widgets::context::sender;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct SheetFieldProps {
@@ -16,7 +16,7 @@ pub(super) struct SheetFieldProps {
 pub(super) fn SheetField(props: &SheetFieldProps) -> Html {
     let Field { name, label, kind, value } = props.field.clone();
     let filled = name.clone();
-    let fill = use_act().reform(move |value| Act::Lab(LabAct::Fill(filled.clone(), value)));
+    let fill = sender(move |value| SheetMessage::Fill(filled.clone(), value));
     let select = use_node_ref();
     // An option that the user has once picked no longer follows its `selected` attribute.
     use_effect_with((select.clone(), props.field.clone()), |(select, field)| {

@@ -2,15 +2,19 @@
 
 mod bars;
 mod field;
+pub(crate) mod panel;
+pub(crate) mod slots;
+pub(crate) mod view;
 
-use faultline_lab::sheet::{Block, Button, File, Item, Line, MARKDOWN, Place, Tone};
+use faultline_lab::sheet::{Block, Button, File, Item, Line, MARKDOWN, StepRef, Tone};
 use yew::prelude::*;
 
-use crate::page::shell::view::share::Copied;
-use crate::page::state::{Act, LabAct};
-use crate::page::widgets::context::use_act;
-use crate::page::widgets::on_click;
+use super::why::WhyMessage;
+use crate::page::base::message::AnyMessage;
+use crate::page::widgets::context::on_click;
+use crate::page::widgets::sharing::Copied;
 use field::SheetField;
+use panel::SheetMessage;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct BlockProps {
@@ -19,25 +23,24 @@ pub(crate) struct BlockProps {
 
 #[component]
 pub(crate) fn SheetBlock(BlockProps { block }: &BlockProps) -> Html {
-    let act = &use_act();
     match block {
         Block::Heading(text) => html! { <h3>{ text }</h3> },
         Block::Text(one) => {
             let role = matches!(one.tone, Tone::Good | Tone::Bad).then_some("status");
-            html! { <p class={one.tone.name()} {role}>{ item(one, act) }</p> }
+            html! { <p class={one.tone.name()} {role}>{ item(one) }</p> }
         }
         Block::List(items) => html! {
             <ol class="lab-list">
-                { for items.iter().map(|one| html! { <li class={one.tone.name()}>{ item(one, act) }</li> }) }
+                { for items.iter().map(|one| html! { <li class={one.tone.name()}>{ item(one) }</li> }) }
             </ol>
         },
-        Block::Table(heads, lines) => table(heads, lines, act),
+        Block::Table(heads, lines) => table(heads, lines),
         Block::Bars(moments, lanes) => html! {
-            <div class="lab-bars" aria-hidden="true">{ for lanes.iter().map(|one| bars::lane(*moments, one, act)) }</div>
+            <div class="lab-bars" aria-hidden="true">{ for lanes.iter().map(|one| bars::lane(*moments, one)) }</div>
         },
         Block::Field(field) => html! { <SheetField field={field.clone()} /> },
         Block::Buttons(buttons) => html! {
-            <div class="buttons-row">{ for buttons.iter().map(|one| button(one, act)) }</div>
+            <div class="buttons-row">{ for buttons.iter().map(button) }</div>
         },
         // The job that produced the SVG has already escaped its texts.
         Block::Figure(svg) => html! {
@@ -62,12 +65,12 @@ pub fn written(block: &Block) -> String {
     crate::page::widgets::written::<SheetBlock>(BlockProps { block: block.clone() })
 }
 
-fn visit(place: Place, act: &Callback<Act>) -> Callback<MouseEvent> {
-    on_click(act, Act::Lab(LabAct::Visit(place)))
+fn visit(step_ref: StepRef) -> Callback<MouseEvent> {
+    on_click(SheetMessage::Visit(step_ref))
 }
 
 /// Draws an item, as a button if it leads to a step.
-fn item(item: &Item, act: &Callback<Act>) -> Html {
+fn item(item: &Item) -> Html {
     let content = html! {
         <>
             if !item.at.is_empty() {
@@ -81,15 +84,15 @@ fn item(item: &Item, act: &Callback<Act>) -> Html {
             </span>
         </>
     };
-    let Some(place) = item.place else { return content };
+    let Some(step_ref) = item.opens else { return content };
     html! {
-        <button type="button" class="line" data-place={place.to_string()} onclick={visit(place, act)}>{ content }</button>
+        <button type="button" class="line" data-place={step_ref.to_string()} onclick={visit(step_ref)}>{ content }</button>
     }
 }
 
 /// Draws a table. Narrow screens lay out its rows as cards, so each cell carries its column's head, and the roles
 /// keep it a table for screen readers.
-fn table(heads: &[String], lines: &[Line], act: &Callback<Act>) -> Html {
+fn table(heads: &[String], lines: &[Line]) -> Html {
     html! {
         <div class="lab-table" role="group" tabindex="0">
             <table role="table">
@@ -102,9 +105,9 @@ fn table(heads: &[String], lines: &[Line], act: &Callback<Act>) -> Html {
                 <tbody role="rowgroup">
                     { for lines.iter().enumerate().map(|(key, line)| html! {
                         <tr {key} role="row">
-                            <th scope="row" role="rowheader">{ item(&line.head, act) }</th>
+                            <th scope="row" role="rowheader">{ item(&line.head) }</th>
                             { for heads.iter().zip(&line.cells).map(|(head, cell)| html! {
-                                <td role="cell" class={cell.tone.name()} data-head={head.clone()}>{ item(cell, act) }</td>
+                                <td role="cell" class={cell.tone.name()} data-head={head.clone()}>{ item(cell) }</td>
                             }) }
                         </tr>
                     }) }
@@ -114,12 +117,12 @@ fn table(heads: &[String], lines: &[Line], act: &Callback<Act>) -> Html {
     }
 }
 
-fn button(button: &Button, act: &Callback<Act>) -> Html {
+fn button(button: &Button) -> Html {
     let does = match button.explains.clone() {
-        Some(law) => Act::Why { law, found: Some(button.run) },
-        None => Act::Lab(LabAct::Ask(button.command.clone(), Some(button.run))),
+        Some(law) => AnyMessage::from(WhyMessage::Toggle { law, found: Some(button.run) }),
+        None => SheetMessage::Ask(button.command.clone(), Some(button.run)).into(),
     };
-    let onclick = on_click(act, does);
+    let onclick = on_click(does);
     html! { <button type="button" class={button.primary.then_some("primary")} {onclick}>{ &button.label }</button> }
 }
 

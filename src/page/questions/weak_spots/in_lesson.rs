@@ -8,12 +8,13 @@ use faultline_engine::words::Text;
 use faultline_lab::weak_spots::{SpotPainter, words};
 use yew::prelude::*;
 
-use super::view::{MapLanes, Marks, legend};
-use super::{ShownMap, drawing};
-use crate::page::places::learn::LearnMessage;
-use crate::page::places::playground::view::story::PlayProps;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::{use_lang, use_send};
+use super::ShownMap;
+use super::view::{MapLanes, Marks};
+use crate::page::player::PlayerMessage;
+use crate::page::player::spots::drawing;
+use crate::page::player::spots::legend::legend;
+use crate::page::player::view::board::PlayProps;
+use crate::page::widgets::context::{sender, use_lang};
 use crate::page::widgets::named::unbroken;
 
 const SIDES: [Text; 2] =
@@ -21,7 +22,7 @@ const SIDES: [Text; 2] =
 
 #[component]
 pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
-    let (lang, send) = (use_lang(), use_send());
+    let lang = use_lang();
     let screen =
         run.lesson_state().map(|lesson_state| (lesson_state.lesson().id, lesson_state.part_name()));
     let maps = use_memo((screen, lang), |_| {
@@ -33,6 +34,7 @@ pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
             let map = SpotPainter::new(plan.clone(), lang).without_fixes();
             ShownMap {
                 link: None,
+                job: None,
                 unfound: Vec::new(),
                 run: run.clone(),
                 lang,
@@ -46,7 +48,7 @@ pub(crate) fn LessonMaps(PlayProps { run }: &PlayProps) -> Html {
         let tone =
             shown.map.worst_window(&shown.plan).map(|window| drawing::tone(window.first().outcome));
         html! {
-            <Marks shown={shown.clone()} watch={send.reform(move |(_, spot)| Message::Learn(LearnMessage::Mark(nth, spot)))}>
+            <Marks shown={shown.clone()} watch={sender(move |(_, spot)| PlayerMessage::TryMark(nth, spot))}>
                 if maps.len() > 1 {
                     <p class="spots-finding"><b class={tone}>{ SIDES[nth].say(lang) }</b>{ " " }{ unbroken(&words::finding(lang, &shown.plan, &shown.map)) }</p>
                 }

@@ -14,21 +14,23 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::drawing::{self, LINE_HEIGHT, SWATCH};
 use super::length_field::LengthField;
-use super::poster::poster;
 use super::{ShownMap, SpotsMessage};
+use crate::page::base::choices::DisplayMode;
+use crate::page::player::diagram::DIAGRAM;
 use crate::page::player::diagram::shapes::px;
-use crate::page::player::diagram::{DIAGRAM, use_size};
+use crate::page::player::diagram::size::use_size;
 use crate::page::player::menu::lengths::Timers;
 use crate::page::player::run::Run;
+use crate::page::player::spots::drawing::{self, CROPPED, LINE_HEIGHT};
+use crate::page::player::spots::legend::{legend, swatch};
+use crate::page::player::spots::poster::poster;
 use crate::page::player::view::laws::ask;
 use crate::page::questions::fixes::verdict::VerdictView;
-use crate::page::shell::view::export::{Export, Format, use_exports};
-use crate::page::shell::view::share::{ShareLink, picture_sharing, use_link};
-use crate::page::state::DisplayMode;
-use crate::page::state::message::Message;
-use crate::page::widgets::context::{use_lang, use_send};
+use crate::page::questions::share::export::picture::Format;
+use crate::page::questions::share::export::{Export, use_exports};
+use crate::page::questions::share::{ShareLink, picture_sharing, use_link};
+use crate::page::widgets::context::{on_click, send, sender, use_lang};
 use crate::page::widgets::named::unbroken;
 
 const BACK: Text = Text::new("Back to the run", "回到运行");
@@ -49,26 +51,12 @@ const PICTURES: [(Format, Text); 2] = [
 ];
 /// The minimum width of a step in pixels. In a narrower window, the map scrolls.
 const LEAST_STEP: usize = 12;
-/// The height cropped from the top of the scene, where key moments would go, and the total height cropped.
-pub(super) const CROPPED: (f64, f64) = (22.0, 36.0);
-
-fn sends(send: &Callback<Message>, message: SpotsMessage) -> Callback<MouseEvent> {
-    send.reform(move |_| Message::WeakSpots(message))
-}
-
-fn swatch(sign: Html) -> Html {
-    html! { <svg class="spots-swatch" viewBox={format!("0 0 {} 16", px(SWATCH))} aria-hidden="true">{ sign }</svg> }
-}
-
-pub(crate) fn legend(lang: Lang, fault: SpotFault) -> Html {
-    html! { <ul class="spots-legend">for (sign, name) in drawing::legend(fault) { <li>{ swatch(sign) }{ name.say(lang) }</li> }</ul> }
-}
 
 #[component]
 pub(crate) fn ToWeakSpots() -> Html {
-    let (lang, send) = (use_lang(), use_send());
+    let lang = use_lang();
     html! {
-        <button type="button" name="weak-spots" onclick={sends(&send, SpotsMessage::Open)}>
+        <button type="button" name="weak-spots" onclick={on_click(SpotsMessage::Open)}>
             { swatch(drawing::swatch(SpotOutcome::Harm)) }{ words::TITLE.say(lang) }
         </button>
     }
@@ -78,12 +66,12 @@ pub(crate) fn ToWeakSpots() -> Html {
 pub(crate) struct MapProps {
     pub(crate) shown: ShownMap,
     #[prop_or_default]
-    pub(crate) guise: DisplayMode,
+    pub(crate) mode: DisplayMode,
 }
 
 #[component]
-pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
-    let (send, ShownMap { plan, map, lang, .. }) = (use_send(), shown);
+pub(crate) fn WeakSpotsScreen(MapProps { shown, mode }: &MapProps) -> Html {
+    let ShownMap { plan, map, lang, .. } = shown;
     let (lang, subject) = (*lang, words::subject(*lang, plan.baseline.run.setup()));
     let worst = map.harm(plan).map(drawing::tone);
     let pages = [
@@ -91,7 +79,7 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
         (*plan.steps.end() < plan.baseline.run.len()).then(|| shown.middle() + MOST_MAPPED),
     ];
     let pages = pages.into_iter().zip(PAGES).filter_map(|(step, text)| {
-        Some(html! { <>{ " " }<button type="button" class="link" onclick={sends(&send, SpotsMessage::Around(step?))}>{ text.say(lang) }</button>{ " ·" }</> })
+        Some(html! { <>{ " " }<button type="button" class="link" onclick={on_click(SpotsMessage::Around(step?))}>{ text.say(lang) }</button>{ " ·" }</> })
     });
     let premise = html! {
         <small>
@@ -102,14 +90,14 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
     let folds_lanes = plan.unmapped_harm().is_some() && !shown.listed_fixes().is_empty();
     let first_fault = use_memo((), |()| plan.fault);
     html! {
-        <main class={classes!("weak-spots", guise.name())} aria-label={words::TITLE.say(lang)} aria-busy={(!map.is_painted).to_string()}>
+        <main class={classes!("weak-spots", mode.name())} aria-label={words::TITLE.say(lang)} aria-busy={(!map.is_painted).to_string()}>
             <div class="spots-head">
                 <button type="button" class="quiet" name="to-run" title={BACK.say(lang)} aria-label={labelled(lang, BACK.say(lang), &subject)}
-                    onclick={sends(&send, SpotsMessage::Close)}>{ subject.clone() }</button>
+                    onclick={on_click(SpotsMessage::Close)}>{ subject.clone() }</button>
                 <FaultChoice shown={shown.clone()} />
             </div>
             if !folds_lanes { { legend(lang, plan.fault) } }
-            <Marks shown={shown.clone()} watch={send.reform(|(row, spot)| Message::WeakSpots(SpotsMessage::Watch(row, spot)))}>
+            <Marks shown={shown.clone()} watch={sender(|(row, spot)| SpotsMessage::Watch(row, spot))}>
                 if !folds_lanes { <MapLanes shown={shown.clone()} /> }
                 <p class="spots-finding">
                     <b class={worst} role="status">{ unbroken(&words::finding(lang, plan, map)) }</b>{ " " }
@@ -119,7 +107,7 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
                     if !shown.listed_fixes().is_empty() { <FixRows shown={shown.clone()} /> }
                     <p class="spots-method">
                         { words::method(lang, plan.fault) }{ " " }{ words::attack(lang, plan) }{ " " }{ words::NO_PROOF.say(lang) }{ " " }
-                        <button type="button" class="link" onclick={send.reform(|_| Message::Act(ask(Command::BreakAny)))}>{ SEARCH.say(lang) }</button>
+                        <button type="button" class="link" onclick={sender(|_| ask(Command::BreakAny))}>{ SEARCH.say(lang) }</button>
                     </p>
                 </div>
                 if folds_lanes {
@@ -139,17 +127,17 @@ pub(crate) fn WeakSpotsScreen(MapProps { shown, guise }: &MapProps) -> Html {
 /// selected kind.
 #[component]
 fn FaultChoice(MapProps { shown: ShownMap { plan, lang, .. }, .. }: &MapProps) -> Html {
-    let (send, lang, chosen) = (use_send(), *lang, plan.fault);
+    let (lang, chosen) = (*lang, plan.fault);
     let variants = use_memo((plan.baseline.run.setup().clone(), chosen), |_| variants(plan));
     let (before, after) = words::QUESTION.say(lang).split_once("{}").unwrap_or_default();
     // The fault for which another length is being typed.
     let typing = use_state_eq(|| None);
     let choose = {
-        let (send, typing) = (send.clone(), typing.setter());
+        let typing = typing.setter();
         Callback::from(move |fault: Option<SpotFault>| {
             typing.set(fault.is_none().then_some(chosen));
             if let Some(fault) = fault {
-                send.emit(Message::WeakSpots(SpotsMessage::Try(fault)));
+                send(SpotsMessage::Try(fault));
             }
         })
     };
@@ -164,7 +152,7 @@ fn FaultChoice(MapProps { shown: ShownMap { plan, lang, .. }, .. }: &MapProps) -
         html! {
             <span>
                 <button type="button" name={fault.kind()} aria-pressed={is_chosen.to_string()} data-next={is_chosen.then_some("")}
-                    onclick={sends(&send, SpotsMessage::Try(if is_chosen { chosen } else { fault }))}>{ words::kind(fault).say(lang) }</button>
+                    onclick={on_click(SpotsMessage::Try(if is_chosen { chosen } else { fault }))}>{ words::kind(fault).say(lang) }</button>
                 if is_chosen && *typing == Some(chosen) {
                     <LengthField fault={chosen} choose={choose.reform(Some)} />
                 } else if is_chosen && variants.len() > 1 {
@@ -199,7 +187,7 @@ fn variants(plan: &SpotPlan) -> Vec<SpotFault> {
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct MarksProps {
+pub(crate) struct MarksProps {
     pub(super) shown: ShownMap,
     /// The callback that receives the row and the spot of a pressed mark.
     pub(super) watch: Callback<(usize, Spot)>,
@@ -209,7 +197,7 @@ pub(super) struct MarksProps {
 /// Handles events on the marks among its children. Hovering over a mark shows a tooltip, and
 /// pressing it plays its run.
 #[component]
-pub(super) fn Marks(MarksProps { shown, watch, children }: &MarksProps) -> Html {
+pub(crate) fn Marks(MarksProps { shown, watch, children }: &MarksProps) -> Html {
     let (watch, lang) = (watch.clone(), shown.lang);
     let pointed = use_state_eq(|| None);
     let point = {
@@ -288,7 +276,7 @@ fn Tip(TipProps { at, children }: &TipProps) -> Html {
 }
 
 #[component]
-pub(super) fn MapLanes(
+pub(crate) fn MapLanes(
     MapProps { shown: ShownMap { plan, map, lang, .. }, .. }: &MapProps,
 ) -> Html {
     let room = use_node_ref();
@@ -318,7 +306,7 @@ pub(super) fn MapLanes(
 #[component]
 fn FixRows(MapProps { shown, .. }: &MapProps) -> Html {
     let (ShownMap { plan, map, lang, .. }, listed) = (shown, shown.listed_fixes());
-    let (send, lang, room) = (use_send(), *lang, use_node_ref());
+    let (lang, room) = (*lang, use_node_ref());
     let (width, height) = use_size(&room, (0, 0));
     let length = f64::from(width) * LINE_HEIGHT / f64::from(height.max(1));
     let row = |nth: usize| {
@@ -326,10 +314,10 @@ fn FixRows(MapProps { shown, .. }: &MapProps) -> Html {
         let verdict = row
             .filter(|row| row.is_judged())
             .map(|row| VerdictView { lang, verdict: row.verdict.as_ref() });
-        let (known, send) = (Rc::clone(map), send.clone());
+        let known = Rc::clone(map);
         let onclick = move |event: MouseEvent| {
             if drawing::mark_of(&known, &event).is_none() {
-                send.emit(Message::WeakSpots(SpotsMessage::Fix(nth)));
+                send(SpotsMessage::Fix(nth));
             }
         };
         html! {

@@ -10,9 +10,8 @@ use faultline_pictures::explanation::Explanation;
 use faultline_protocols::ledger::Law;
 use yew::prelude::*;
 
-use crate::page::shell::scripts;
-use crate::page::shell::view::worker;
-use crate::page::widgets::busy;
+use crate::page::player::scripts;
+use crate::page::widgets::{busy, worker};
 
 /// The most steps of a run that the page explains itself. Below that, starting a worker would take longer.
 const LONGEST_ON_PAGE: usize = 250;

@@ -21,16 +21,27 @@ use faultline_pictures::explanation::Explanation;
 use faultline_protocols::ledger::Law;
 
 use super::picture_link::played_link;
-use crate::page::player::listing::WhyMarks;
+use super::sheet::panel::visit_finding;
+use crate::page::base::route::Route;
+use crate::page::player::cx::{Effect, PageCx};
+use crate::page::player::listing::why_marks::WhyMarks;
+use crate::page::player::panel::{Coverage, Escaped, Panel};
 use crate::page::player::run::{self, Run};
-use crate::page::shell::route::Route;
-use crate::page::state::State;
+use crate::page::player::{Player, PlayerMessage};
+use stepping::{step_in_why, turn_in_why};
 
 /// The separator in a link between the run and the step to explain.
 pub(crate) const WHY: &str = "/why/";
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum WhyMessage {
+pub enum WhyMessage {
+    /// Open the explanation of a law, or close it if it is open.
+    Toggle {
+        /// The law's name. If it is empty, the verdict is explained.
+        law: String,
+        /// The index of a run in the open sheet.
+        found: Option<u32>,
+    },
     /// Draw all steps, or only the causes again.
     ToggleAll,
     /// A worker has explained a long run. `pending` is the stand-in that was shown meanwhile.
@@ -72,7 +83,6 @@ struct WhyHome {
     setup: Setup,
     branch: BranchId,
     steps: usize,
-    sheets: u32,
 }
 
 impl OpenWhy {
@@ -144,172 +154,202 @@ fn explained_at_once(
     }
 }
 
-impl State {
-    /// Returns the explanation that the user has asked for, which fills the player. Returns `None`
-    /// for a lesson's recap.
-    pub(crate) fn asked_why(&self) -> Option<&Rc<OpenWhy>> {
-        self.why.as_ref().filter(|why| !why.is_recap)
-    }
+/// Returns the explanation that the user has asked for, which fills the player. Returns `None`
+/// for a lesson's recap.
+pub(crate) fn asked_why(player: &Player) -> Option<Rc<OpenWhy>> {
+    player.panel::<OpenWhy>().filter(|why| !why.is_recap)
+}
 
-    pub(crate) fn recap(&self) -> Option<&Rc<OpenWhy>> {
-        self.why.as_ref().filter(|why| why.is_recap)
-    }
+pub(crate) fn recap(player: &Player) -> Option<Rc<OpenWhy>> {
+    player.panel::<OpenWhy>().filter(|why| why.is_recap)
+}
 
-    /// Performs [`Act::Why`](crate::page::state::Act::Why).
-    #[inline(never)]
-    pub(crate) fn toggle_why(&mut self, law: &str, found: Option<u32>) {
-        if self.asked_why().is_some_and(|why| law.is_empty() || why.law_name() == law) {
-            return self.close_why();
-        }
-        match found {
-            Some(found) => self.visit_finding(found),
-            None if self.editor_shown().is_some() && self.shows_own_run() => {
-                self.screen.is_home = false
+#[inline(never)]
+pub(crate) fn toggle_why(player: &mut Player, cx: &mut PageCx, law: &str, found: Option<u32>) {
+    if asked_why(player).is_some_and(|why| law.is_empty() || why.law_name() == law) {
+        return close_why(player, cx);
+    }
+    if let Some(found) = found {
+        visit_finding(player, cx, found);
+    }
+    if player.shows_own_run(cx) {
+        cx.queue(Effect::ShowPlayer);
+        ask_why(player, cx, law);
+    }
+}
+
+#[inline(never)]
+pub(crate) fn update_why(player: &mut Player, cx: &mut PageCx, message: WhyMessage) {
+    match message {
+        WhyMessage::Toggle { law, found } => toggle_why(player, cx, &law, found),
+        WhyMessage::ToggleAll => {
+            if let Some(why) = player.panel_mut::<OpenWhy>() {
+                why.shows_all = !why.shows_all || why.explanation.steps.is_empty();
             }
-            None => {}
         }
-        self.ask_why(law);
-    }
-
-    #[inline(never)]
-    pub(crate) fn update_why(&mut self, message: WhyMessage) {
-        match message {
-            WhyMessage::ToggleAll => {
-                if let Some(why) = self.why.as_mut().map(Rc::make_mut) {
-                    why.shows_all = !why.shows_all || why.explanation.steps.is_empty();
-                }
+        WhyMessage::Explained { pending, explanation } => {
+            if let Some(why) = player.panel_mut::<OpenWhy>()
+                && Rc::ptr_eq(&why.explanation, &pending)
+            {
+                why.is_pending = false;
+                why.show(explanation);
             }
-            WhyMessage::Explained { pending, explanation } => {
-                if let Some(why) = &mut self.why
-                    && Rc::ptr_eq(&why.explanation, &pending)
-                {
-                    let why = Rc::make_mut(why);
-                    why.is_pending = false;
-                    why.show(explanation);
-                }
-            }
-            WhyMessage::Close => self.close_why(),
         }
+        WhyMessage::Close => close_why(player, cx),
+    }
+}
+
+fn ask_why(player: &mut Player, cx: &mut PageCx, name: &str) {
+    if !can_explain(&player.run(cx).look()) {
+        return;
     }
 
-    fn ask_why(&mut self, name: &str) {
-        if self.screen.is_home || !can_explain(&self.run().look()) {
-            return;
-        }
-        self.close_weak_spots();
-        self.comparison = None;
-        self.playing = false;
-        self.selected = None;
-        let run = self.run().look().clone();
-        let named = run.broken().into_iter().find(|(law, _)| law.name == name);
-        let law = named.or_else(|| run.headline_law()).map(|(law, _)| law);
-        self.open_why(run, law, false);
+    player.stop();
+    player.close_menu();
+    let run = player.run(cx).look().clone();
+    let named = run.broken().into_iter().find(|(law, _)| law.name == name);
+    let law = named.or_else(|| run.headline_law()).map(|(law, _)| law);
+    open_why(player, cx, run, law, false);
+}
+
+/// Opens the explanation that a link names as `STEP/LAW`.
+pub(crate) fn follow_to_why(player: &mut Player, cx: &mut PageCx, address: &str) {
+    let (step, law) = address.split_once('/').unwrap_or((address, ""));
+    player.change(cx, |run| run.seek(step.parse().unwrap_or(usize::MAX).min(run.len())));
+    ask_why(player, cx, law);
+}
+
+fn open_why(player: &mut Player, cx: &mut PageCx, run: Timeline, law: Option<Law>, is_recap: bool) {
+    let mut why = OpenWhy {
+        explanation: Rc::default(),
+        is_pending: false,
+        marks: Rc::default(),
+        lang: cx.lang(),
+        law,
+        last_step: 0,
+        asked: Run::new(run),
+        shows_all: true,
+        is_recap,
+        shown: player.run(cx).clone(),
+        home: why_home(player, cx),
+        link: None,
+    };
+    why.explain();
+    let last_told = why.explanation.steps.last().map_or(0, |last| *last);
+    if last_told > player.run(cx).look().position() {
+        player.change(cx, |run| run::go_to(run, last_told));
+        (why.shown, why.home) = (player.run(cx).clone(), why_home(player, cx));
+    }
+    why.last_step = why.shown.seen().min(why.shown.look().len());
+    if !is_recap {
+        why.link = played_link(player.run(cx)).map(|run| why.link_from(&run));
+    }
+    player.open_panel(cx, Rc::new(why));
+}
+
+/// Closes Why?, and returns to the step at which it was asked.
+pub(crate) fn close_why(player: &mut Player, cx: &mut PageCx) {
+    if let Some(why) = leave_why(player, cx)
+        && why.shown.is(player.run(cx))
+    {
+        player.change(cx, |run| run.seek(why.asked.look().position()));
+    }
+}
+
+/// Closes Why?, and stays at the current step.
+pub(crate) fn leave_why(player: &mut Player, cx: &mut PageCx) -> Option<Rc<OpenWhy>> {
+    let why = asked_why(player)?;
+    player.close_panel::<OpenWhy>(cx);
+    player.stop();
+    Some(why)
+}
+
+fn why_home(player: &Player, cx: &PageCx) -> WhyHome {
+    let run = player.run(cx).look();
+    WhyHome {
+        route: player.run(cx).route(),
+        tryout: player.run(cx).tryout_number(),
+        setup: run.setup().clone(),
+        branch: run.current(),
+        steps: run.len(),
+    }
+}
+
+/// Opens a lesson's recap once its run has arrived.
+pub(crate) fn follow_recap(player: &mut Player, cx: &mut PageCx) {
+    let is_at_recap = player.run(cx).lesson_state().is_some_and(|lesson_state| {
+        matches!(
+            lesson_state.interlude(),
+            Some(Interlude::Recap | Interlude::Win | Interlude::Solution)
+        ) && lesson_state.arrived()
+    });
+    if is_at_recap && player.cover() == Coverage::Nothing {
+        open_recap(player, cx);
+    }
+}
+
+/// Opens the explanation of a lesson's damage. A lesson that breaks no law keeps its whole
+/// timeline instead.
+#[inline(never)]
+fn open_recap(player: &mut Player, cx: &mut PageCx) {
+    let law = player.run(cx).look().headline_law();
+    if let Some((law, _)) = law {
+        let run = player.run(cx).look().clone();
+        open_why(player, cx, run, Some(law), true);
+    }
+}
+
+impl Panel for OpenWhy {
+    fn cover(&self) -> Coverage {
+        Coverage::Picture
     }
 
-    /// Opens the explanation that a link names as `STEP/LAW`.
-    pub(crate) fn follow_to_why(&mut self, address: &str) {
-        let (step, law) = address.split_once('/').unwrap_or((address, ""));
-        self.change(|run| run.seek(step.parse().unwrap_or(usize::MAX).min(run.len())));
-        self.ask_why(law);
-    }
-
-    fn open_why(&mut self, run: Timeline, law: Option<Law>, is_recap: bool) {
-        let mut why = OpenWhy {
-            explanation: Rc::default(),
-            is_pending: false,
-            marks: Rc::default(),
-            lang: self.lang,
-            law,
-            last_step: 0,
-            asked: Run::new(run),
-            shows_all: true,
-            is_recap,
-            shown: self.run().clone(),
-            home: self.why_home(),
-            link: None,
-        };
-        why.explain();
-        let last_told = why.explanation.steps.last().map_or(0, |last| *last);
-        if last_told > self.run().look().position() {
-            self.change(|run| run::go_to(run, last_told));
-            (why.shown, why.home) = (self.run().clone(), self.why_home());
-        }
-        why.last_step = why.shown.seen().min(why.shown.look().len());
-        if !is_recap {
-            why.link = played_link(self.run()).map(|run| why.link_from(&run));
-        }
-        self.why = Some(Rc::new(why));
-    }
-
-    /// Closes Why?, and returns to the step at which it was asked.
-    pub(crate) fn close_why(&mut self) {
-        if let Some(why) = self.leave_why()
-            && why.shown.is(self.run())
+    fn follow(&self, player: &mut Player, cx: &mut PageCx) -> bool {
+        if self.lang != cx.lang()
+            && let Some(why) = player.panel_mut::<OpenWhy>()
         {
-            self.change(|run| run.seek(why.asked.look().position()));
-        }
-    }
-
-    /// Closes Why?, and stays at the current step.
-    pub(crate) fn leave_why(&mut self) -> Option<Rc<OpenWhy>> {
-        let why = self.why.take_if(|why| !why.is_recap)?;
-        self.playing = false;
-        Some(why)
-    }
-
-    fn why_home(&self) -> WhyHome {
-        let run = self.run().look();
-        WhyHome {
-            route: self.route(),
-            tryout: self.run().tryout_number(),
-            setup: run.setup().clone(),
-            branch: run.current(),
-            steps: run.len(),
-            sheets: self.lab.questions(),
-        }
-    }
-
-    /// Keeps the explanation in step with the screen, the run and the language.
-    pub(crate) fn renew_why(&mut self) {
-        if self.why.is_some() {
-            self.renew_open_why();
-        }
-        let is_at_recap = self.run().lesson_state().is_some_and(|lesson_state| {
-            matches!(
-                lesson_state.interlude(),
-                Some(Interlude::Recap | Interlude::Win | Interlude::Solution)
-            ) && lesson_state.arrived()
-        });
-        if is_at_recap && self.why.is_none() {
-            self.open_recap();
-        }
-    }
-
-    #[inline(never)]
-    fn renew_open_why(&mut self) {
-        let Some(mut why) = self.why.take() else { return };
-        if !why.shown.is(self.run()) || why.home != self.why_home() || self.comparison.is_some() {
-            return;
-        }
-        if why.lang != self.lang {
-            let why = Rc::make_mut(&mut why);
-            let shows_all = why.shows_all;
-            why.lang = self.lang;
+            why.lang = cx.lang();
             why.explain();
-            why.shows_all |= shows_all;
+            why.shows_all |= self.shows_all;
         }
-        self.why = Some(why);
+        self.shown.is(player.run(cx)) && self.home == why_home(player, cx)
     }
 
-    /// Opens the explanation of a lesson's damage. A lesson that breaks no law keeps its whole
-    /// timeline instead.
-    #[inline(never)]
-    fn open_recap(&mut self) {
-        let is_covered = self.screen.is_home || self.comparison.is_some() || self.lab.is_open();
-        let law = self.run().look().headline_law();
-        if !is_covered && let Some((law, _)) = law {
-            let run = self.run().look().clone();
-            self.open_why(run, Some(law), true);
+    fn escape(&self, player: &mut Player, cx: &mut PageCx) -> Escaped {
+        if self.is_recap {
+            return Escaped::Ignored;
         }
+        close_why(player, cx);
+        Escaped::Handled
+    }
+
+    fn intercept(&self, player: &mut Player, cx: &mut PageCx, message: &PlayerMessage) -> bool {
+        match message {
+            PlayerMessage::View(_) => {
+                leave_why(player, cx);
+                false
+            }
+            PlayerMessage::KeyMoment { onward } => {
+                turn_in_why(player, cx, *onward);
+                true
+            }
+            _ => step_in_why(player, cx, message),
+        }
+    }
+
+    fn turn(&self, player: &mut Player, cx: &mut PageCx, onward: bool) -> bool {
+        !self.is_recap && self.intercept(player, cx, &PlayerMessage::KeyMoment { onward })
+    }
+
+    fn stay_ms(&self, step: usize) -> Option<f64> {
+        Some(self.ms_at(step))
+    }
+
+    fn last_step(&self) -> Option<usize> {
+        Some(self.last_drawn())
+    }
+
+    fn link(&self) -> Option<&str> {
+        self.link.as_deref()
     }
 }

@@ -10,10 +10,12 @@ use yew::prelude::*;
 
 use super::{OpenWhy, explained_at_once, long_run};
 use crate::page::player::diagram::{ExplainedSteps, TimelineView};
-use crate::page::player::picture::poster;
+use crate::page::player::picture::poster::poster;
 use crate::page::player::run::Run;
-use crate::page::shell::view::export::{Export, Format, use_exports};
-use crate::page::shell::view::share::{Copied, ShareLink, TIMELINE, picture_sharing, use_link};
+use crate::page::questions::share::export::picture::Format;
+use crate::page::questions::share::export::{Export, use_exports};
+use crate::page::questions::share::{ShareLink, TIMELINE, picture_sharing, use_link};
+use crate::page::widgets::sharing::Copied;
 
 const LINK: Text = Text::new("Link to this explanation", "这份原因分析的链接");
 pub(crate) const COPY_REPORT: Text = Text::new("Copy as incident report", "复制为事故报告");
@@ -76,7 +78,7 @@ impl OpenWhy {
         html! {
             <>
                 <h1>{ &self.explanation.headline }</h1>
-                <TimelineView {run} lang={self.lang} size={TIMELINE} fit=true act={Callback::noop()} explained={self.drawn()} />
+                <TimelineView {run} lang={self.lang} size={TIMELINE} fit=true explained={self.drawn()} />
                 <h2 class="diagram-heading">for (number, line) in lines { <span>{ format!("{number}. {}", line.text) }</span> }</h2>
             </>
         }

@@ -1,7 +1,8 @@
 //! Stepping and playing within an explanation: only the steps that are drawn count.
 
-use super::OpenWhy;
-use crate::page::state::{Act, State};
+use super::{OpenWhy, close_why};
+use crate::page::player::cx::PageCx;
+use crate::page::player::{Player, PlayerMessage};
 
 /// The time that playback stays at a step with a sentence, and at a step without a sentence.
 const SENTENCE_MS: f64 = 1_800.0;
@@ -34,41 +35,41 @@ impl OpenWhy {
 
     /// Returns the time that Play stays at a step.
     #[inline(never)]
-    pub(crate) fn stay_ms(&self, step: usize) -> f64 {
+    pub(crate) fn ms_at(&self, step: usize) -> f64 {
         if self.numbered_steps().contains(&step) { SENTENCE_MS } else { STEP_MS }
     }
 }
 
-impl State {
-    /// Performs a playback act within the open explanation. Returns `false` for any other act, or
-    /// if no explanation is open.
-    #[inline(never)]
-    pub(in crate::page) fn step_in_why(&mut self, act: &Act) -> bool {
-        let Some(why) = &self.why else { return false };
-        let (here, last) = (self.run().look().position(), why.last_drawn());
-        let (step, plays) = match act {
-            Act::Step => (why.step_beside(here, true), false),
-            Act::Back => (why.step_beside(here, false), false),
-            Act::ToEnd => (last.max(here), false),
-            Act::Tick if self.playing => (why.step_beside(here, true), true),
-            Act::TogglePlay => (if here < last { here } else { 0 }, !self.playing),
-            _ => return false,
-        };
-        self.change(|run| run.seek(step));
-        self.playing = plays && step < last;
-        self.stepped = false;
-        true
-    }
+/// Performs a playback message within the open explanation. Returns `false` for any other message, or
+/// if no explanation is open.
+#[inline(never)]
+pub(crate) fn step_in_why(player: &mut Player, cx: &mut PageCx, message: &PlayerMessage) -> bool {
+    let Some(why) = &player.panel::<OpenWhy>() else { return false };
+    let (here, last) = (player.run(cx).look().position(), why.last_drawn());
+    let (step, plays) = match message {
+        PlayerMessage::Step => (why.step_beside(here, true), false),
+        PlayerMessage::Back => (why.step_beside(here, false), false),
+        PlayerMessage::ToEnd => (last.max(here), false),
+        PlayerMessage::Tick if player.is_playing() => (why.step_beside(here, true), true),
+        PlayerMessage::TogglePlay => (if here < last { here } else { 0 }, !player.is_playing()),
+        _ => return false,
+    };
+    player.change(cx, |run| run.seek(step));
+    player.set_playing(plays && step < last);
+    player.end_animation();
+    true
+}
 
-    /// Goes to the next or the previous sentence. After the last sentence, returns to an open
-    /// lesson, because a slide clicker has no Escape key.
-    #[inline(never)]
-    pub(in crate::page) fn turn_in_why(&mut self, onward: bool) {
-        let here = self.run().look().position();
-        match self.why.as_ref().and_then(|why| why.sentence_beside(here, onward)) {
-            Some(step) => self.perform(Act::Seek(step)),
-            None if onward && self.run().lesson_state().is_some() => self.close_why(),
-            None => self.perform(if onward { Act::ToEnd } else { Act::ToStart }),
+/// Goes to the next or the previous sentence. After the last sentence, returns to an open
+/// lesson, because a slide clicker has no Escape key.
+#[inline(never)]
+pub(crate) fn turn_in_why(player: &mut Player, cx: &mut PageCx, onward: bool) {
+    let here = player.run(cx).look().position();
+    match player.panel::<OpenWhy>().as_ref().and_then(|why| why.sentence_beside(here, onward)) {
+        Some(step) => player.seek(cx, step),
+        None if onward && player.run(cx).lesson_state().is_some() => close_why(player, cx),
+        None => {
+            player.update(cx, if onward { PlayerMessage::ToEnd } else { PlayerMessage::ToStart })
         }
     }
 }

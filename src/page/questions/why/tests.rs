@@ -1,34 +1,37 @@
 use faultline_lab::run_text::RunTextAsk;
 
 use super::*;
+use crate::page::base::message::PageMessage;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::player::preferences::PreferencesMessage;
+use crate::page::player::scripts;
 use crate::page::questions::comparison::CompareMessage;
-use crate::page::shell::{saved, scripts};
-use crate::page::state::message::Message;
-use crate::page::state::{Act, OpenRun};
+use crate::page::shell::saved;
+use crate::page::shell::state::State;
 
 const EXPIRED: &str =
     "run lock/redis\nset fencing off\nat 0s submit order 42\nat 1s pause worker-a for 40s";
 
 fn visit(address: &str) -> State {
     let mut page = State::new(Lang::En, true);
-    page.act(Act::Follow(address.into()));
+    page.send(PageMessage::Follow(address.into()));
     page
 }
 
 fn press_why(page: &mut State) {
-    page.update(Message::Act(Act::Why { law: String::new(), found: None }));
+    page.send(WhyMessage::Toggle { law: String::new(), found: None });
 }
 
 fn explained() -> State {
     let mut page = visit("playground");
-    page.act(Act::Open(OpenRun(scripts::open(Lang::En, EXPIRED).unwrap().0)));
-    page.act(Act::ToEnd);
+    page.send(PlayerMessage::Open(Box::new(scripts::open(Lang::En, EXPIRED).unwrap().0)));
+    page.send(PlayerMessage::ToEnd);
     press_why(&mut page);
     page
 }
 
 fn explanation(page: &State) -> Rc<Explanation> {
-    Rc::clone(&page.why.as_ref().expect("an explanation").explanation)
+    Rc::clone(&page.player().panel::<OpenWhy>().expect("an explanation").explanation)
 }
 
 #[test]
@@ -36,15 +39,15 @@ fn play_visits_the_causes_and_closing_returns_to_the_damage() {
     let mut page = explained();
     let asked = page.run().look().position();
     let mut visited = Vec::new();
-    page.act(Act::TogglePlay);
-    while page.playing {
-        page.act(Act::Tick);
+    page.send(PlayerMessage::TogglePlay);
+    while page.player().is_playing() {
+        page.send(PlayerMessage::Tick);
         visited.push(page.run().look().position());
     }
     assert_eq!(visited, explanation(&page).steps);
-    page.act(Act::ToStart);
-    page.act(Act::Escape);
-    assert!(page.why.is_none() && page.run().look().position() == asked);
+    page.send(PlayerMessage::ToStart);
+    page.send(PageMessage::Escape);
+    assert!(page.player().panel::<OpenWhy>().is_none() && page.run().look().position() == asked);
 }
 
 #[test]
@@ -61,26 +64,29 @@ fn released_links_open_their_explanations() {
 #[test]
 fn it_is_the_same_after_a_reload_and_in_another_browser() {
     let mut page = explained();
-    page.act(Act::ToStart);
+    page.send(PlayerMessage::ToStart);
     let address = page.picture_address().unwrap();
     let mut again = saved::restore(&saved::save(&page), State::new(Lang::En, true)).unwrap();
-    again.act(Act::Follow(address.clone()));
-    assert_eq!((explanation(&again), again.runs.len()), (explanation(&page), page.runs.len()));
+    again.send(PageMessage::Follow(address.clone()));
+    assert_eq!(
+        (explanation(&again), again.cx.runs.count()),
+        (explanation(&page), page.cx.runs.count())
+    );
     assert_eq!(explanation(&visit(&address)), explanation(&page));
 }
 
 #[test]
 fn it_follows_the_language_and_ends_with_its_run() {
     let mut page = explained();
-    page.act(Act::ToStart);
-    page.act(Act::NextLang);
+    page.send(PlayerMessage::ToStart);
+    page.send(PreferencesMessage::NextLang);
     assert!(explanation(&page).headline.contains(|letter| ('一'..='龥').contains(&letter)));
-    page.act(Act::NextSeed);
-    assert!(page.why.is_none());
-    page.act(Act::ToEnd);
+    page.send(FreePlayMessage::NextSeed);
+    assert!(page.player().panel::<OpenWhy>().is_none());
+    page.send(PlayerMessage::ToEnd);
     press_why(&mut page);
-    page.update(Message::Compare(CompareMessage::WithRunBefore));
-    assert!(page.why.is_none());
+    page.send(CompareMessage::WithRunBefore);
+    assert!(page.player().panel::<OpenWhy>().is_none());
 }
 
 #[test]
@@ -97,10 +103,10 @@ fn the_report_has_the_headline_and_the_sentences() {
 fn a_long_run_shows_its_verdict_until_a_worker_has_explained_it() {
     let script = faultline_lessons::scripts::find("the-replica-that-never-came").unwrap().text;
     let mut page = visit("playground");
-    page.act(Act::Open(OpenRun(scripts::open(Lang::En, script).unwrap().0)));
-    page.act(Act::ToEnd);
+    page.send(PlayerMessage::Open(Box::new(scripts::open(Lang::En, script).unwrap().0)));
+    page.send(PlayerMessage::ToEnd);
     press_why(&mut page);
-    let (pending, why) = (explanation(&page), page.why.clone().unwrap());
+    let (pending, why) = (explanation(&page), page.player().panel::<OpenWhy>().unwrap());
     assert!(why.is_pending && pending.sentences.is_empty());
 
     let ask = RunTextAsk::why(Lang::En, long_run::shown(&why.asked.look()), why.law_name());
@@ -109,8 +115,8 @@ fn a_long_run_shows_its_verdict_until_a_worker_has_explained_it() {
     assert_eq!(*told, Explanation::of_run(&why.asked.look(), why.law, Lang::En));
     // An answer to an earlier question is dropped.
     for (pending, has_line) in [(Rc::default(), false), (pending, true)] {
-        page.update(Message::Why(WhyMessage::Explained { pending, explanation: Rc::clone(&told) }));
-        assert_eq!(page.why.as_ref().unwrap().marks.has_line(), has_line);
+        page.send(WhyMessage::Explained { pending, explanation: Rc::clone(&told) });
+        assert_eq!(page.player().panel::<OpenWhy>().unwrap().marks.has_line(), has_line);
     }
 }
 
@@ -118,7 +124,8 @@ fn a_long_run_shows_its_verdict_until_a_worker_has_explained_it() {
 fn a_review_names_no_mistake_until_its_line_is_marked() {
     let mut page = visit("learn/review-transactions/break");
     let scripted = faultline_lessons::find("review-transactions").unwrap().script.play().timeline;
-    page.change(|run| *run = scripted.clone());
+    let (player, cx) = page.player_mut();
+    player.change(cx, |run| *run = scripted.clone());
     press_why(&mut page);
     assert!(explanation(&page).culprits.is_empty() && !explanation(&page).sentences.is_empty());
 }

@@ -13,19 +13,18 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::{OpenWhy, WhyMessage, long_run};
-use crate::page::player::diagram::tone;
+use crate::page::base::route::Route;
+use crate::page::player::cx::PageCx;
+use crate::page::player::diagram::shapes::tone;
+use crate::page::player::{Player, PlayerMessage};
 use crate::page::questions::fixes::view::way_to_fixes;
-use crate::page::shell::route::Route;
-use crate::page::shell::view::worker;
-use crate::page::state::message::Message;
-use crate::page::state::{Act, State};
-use crate::page::widgets::busy;
-use crate::page::widgets::context::{Link, use_send};
+use crate::page::widgets::context::{Link, on_click, sender};
 use crate::page::widgets::focus::focus_without_scrolling;
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::modal::CLOSE;
 use crate::page::widgets::named::coloured;
 use crate::page::widgets::prose::prose;
+use crate::page::widgets::{busy, worker};
 
 const SHOW_ALL: Text = Text::new(
     "Only the causes are drawn. Show all {} steps",
@@ -51,15 +50,15 @@ pub(crate) fn headline(why: &Rc<OpenWhy>) -> Html {
 }
 
 #[inline(never)]
-pub(crate) fn sentences(state: &State, why: &Rc<OpenWhy>) -> Html {
-    html! { <WhySentences why={Rc::clone(why)} position={state.run().look().position()} /> }
+pub(crate) fn sentences(player: &Player, cx: &PageCx, why: &Rc<OpenWhy>) -> Html {
+    html! { <WhySentences why={Rc::clone(why)} position={player.run(cx).look().position()} /> }
 }
 
 /// Draws the headline. Except in a lesson's recap, it takes the focus on opening and restores the
 /// focus on closing.
 #[component]
 fn WhyHeadline(WhyProps { why, .. }: &WhyProps) -> Html {
-    let (send, heading) = (use_send(), use_node_ref());
+    let heading = use_node_ref();
     use_effect_with((heading.clone(), why.is_recap), |(heading, is_recap)| {
         let mut opener = None;
         if !is_recap && let Some(heading) = heading.cast::<Element>() {
@@ -84,7 +83,7 @@ fn WhyHeadline(WhyProps { why, .. }: &WhyProps) -> Html {
             <p class="why-known" role="status">{ known_as(why) }</p>
             if !why.is_recap {
                 <button type="button" class="quiet" aria-label={CLOSE.say(why.lang)}
-                    onclick={send.reform(|_| Message::Why(WhyMessage::Close))}>{ icon(Icon::Close) }</button>
+                    onclick={sender(|_| WhyMessage::Close)}>{ icon(Icon::Close) }</button>
             }
         </div>
     }
@@ -118,12 +117,13 @@ fn known_as(why: &OpenWhy) -> Html {
 /// Asks a worker for the explanation, if that is pending.
 #[hook]
 fn use_worker(why: &Rc<OpenWhy>) {
-    let (send, why) = (use_send(), Rc::clone(why));
+    let why = Rc::clone(why);
     use_effect_with(why.is_pending.then(|| Rc::as_ptr(&why.explanation)), move |pending| {
         if pending.is_some() {
             let pending = Rc::clone(&why.explanation);
-            let tell = send.reform(move |explanation| {
-                Message::Why(WhyMessage::Explained { pending: Rc::clone(&pending), explanation })
+            let tell = sender(move |explanation| WhyMessage::Explained {
+                pending: Rc::clone(&pending),
+                explanation,
             });
             long_run::explain(&why.asked.look(), why.law, why.lang, tell);
         }
@@ -157,14 +157,14 @@ fn use_advice(why: &Rc<OpenWhy>) -> String {
 #[component]
 fn WhySentences(WhyProps { why, position }: &WhyProps) -> Html {
     let advice = use_advice(why);
-    let (send, run, all) = (use_send(), why.asked.look(), &why.explanation.sentences);
-    let sends = |message: Message| send.reform(move |_: MouseEvent| message.clone());
+    let (run, all) = (why.asked.look(), &why.explanation.sentences);
+
     let current = all.iter().map(|sentence| sentence.step).rfind(|step| step <= position);
     let item = |(number, sentence): (usize, &NumberedSentence)| {
         html! {
             <li>
                 <button type="button" aria-current={(current == Some(sentence.step)).then_some("step")}
-                    onclick={sends(Message::Act(Act::Seek(sentence.step)))}>
+                    onclick={on_click(PlayerMessage::Seek(sentence.step))}>
                     <i class={tone(sentence.kind)}>{ number }</i>{ " " }<span>{ coloured(run.world(), &sentence.text) }</span>
                 </button>
             </li>
@@ -176,7 +176,7 @@ fn WhySentences(WhyProps { why, position }: &WhyProps) -> Html {
             <ol>{ for (1..).zip(all).map(item) }</ol>
             if !advice.is_empty() { <p class="why-advice">{ prose(&advice) }</p> }
             if !why.explanation.steps.is_empty() {
-                <button type="button" class="link" onclick={sends(Message::Why(WhyMessage::ToggleAll))}>
+                <button type="button" class="link" onclick={on_click(WhyMessage::ToggleAll)}>
                     { fill(other.say(why.lang), &[why.last_step.to_string()]) }
                 </button>
             }

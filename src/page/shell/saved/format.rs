@@ -10,30 +10,31 @@ use faultline_lessons::Bookmark;
 use serde::{Deserialize, Serialize};
 
 use super::released::version2;
-use super::run::{SavedRun, SavedTimeline};
+use super::run::SavedRun;
 use super::titles::Titles;
-use crate::page::places::code::saved::SavedEditors;
-use crate::page::places::learn::Map;
-use crate::page::places::learn::course::Score;
-use crate::page::places::learn::fix::AttemptsByLesson;
-use crate::page::places::learn::goal_work::GoalWork;
-use crate::page::places::learn::repair::Repairs;
-use crate::page::places::learn::stops::Stops;
-use crate::page::places::playground::draft::progress::DraftProgress;
-use crate::page::places::playground::rush::saved::SavedRush;
-use crate::page::places::teach::class::Stage;
-use crate::page::places::teach::countdown::Countdown;
-use crate::page::places::teach::homework::Homework;
-use crate::page::places::teach::homework::marking::Marking;
-use crate::page::places::teach::results::{Cohort, Tally};
-use crate::page::places::teach::turning::SlidePosition;
+use crate::class::lead::{QuestionPhase, SlidePosition};
+use crate::class::results::{Cohort, Tally};
+use crate::page::base::choices::Theme;
+use crate::page::base::notice::{Part, Unreadable};
+use crate::page::base::section::{Editor, Section};
 use crate::page::player::inspect::InspectTab;
 use crate::page::player::pace::Speed;
-use crate::page::shell::place::{Editor, Screen};
-use crate::page::shell::progress::bin::Deletion;
-use crate::page::shell::progress::history::Stamps;
-use crate::page::state::notice::{Part, Unreadable};
-use crate::page::state::{State, Theme};
+use crate::page::player::preferences::Preferences;
+use crate::page::player::saved_timeline::SavedTimeline;
+use crate::page::sections::code::saved::SavedEditors;
+use crate::page::sections::learn::course::Score;
+use crate::page::sections::learn::goal_work::GoalWork;
+use crate::page::sections::learn::repair::work::Repairs;
+use crate::page::sections::learn::stops::Stops;
+use crate::page::sections::lesson::countdown::Countdown;
+use crate::page::sections::lesson::fix::attempts::AttemptsByLesson;
+use crate::page::sections::playground::draft::progress::DraftProgress;
+use crate::page::sections::playground::rush::saved::SavedRush;
+use crate::page::sections::progress::bin::Deletion;
+use crate::page::sections::progress::history::Stamps;
+use crate::page::sections::teach::homework::Homework;
+use crate::page::sections::teach::homework::marking::Marking;
+use crate::page::shell::state::State;
 
 const VERSION: u32 = 3;
 
@@ -53,7 +54,7 @@ pub(super) enum Record {
         #[serde(default, skip_serializing_if = "Coursework::is_empty")]
         coursework: Box<Coursework>,
     },
-    Preferences(Preferences),
+    Preferences(SavedPreferences),
     /// The text of the script editor. For each editor, records after the first are spare texts.
     Draft(String),
     Code(String),
@@ -100,10 +101,10 @@ impl Coursework {
 }
 
 impl Record {
-    /// Sets the record's run index to `place`, if the record belongs to a run.
-    pub(super) fn of_run(mut self, place: usize) -> Record {
+    /// Sets the record's run index to `index`, if the record belongs to a run.
+    pub(super) fn of_run(mut self, index: usize) -> Record {
         if let Record::Script(at, _) | Record::Run(at, _) | Record::OtherSide(at, _) = &mut self {
-            *at = place;
+            *at = index;
         }
         self
     }
@@ -135,46 +136,72 @@ impl Record {
     }
 }
 
-macro_rules! preferences {
-    ($($field:ident: $type:ty,)*) => {
-        /// The fields of [`State`] that are saved unchanged. A field that a session lacks keeps its default.
-        #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-        pub(crate) struct Preferences {
-            $(pub $field: Option<$type>,)*
-            /// The open panels. Only sessions of earlier releases have them.
-            #[serde(default, skip_serializing)]
-            pub tabs: Vec<String>,
-        }
-
-        impl Preferences {
-            pub(crate) fn of(state: &State) -> Preferences {
-                Preferences { $($field: Some(state.$field.clone()),)* tabs: Vec::new() }
-            }
-
-            pub(super) fn apply(&self, state: &mut State) {
-                $(if let Some(value) = &self.$field {
-                    state.$field.clone_from(value);
-                })*
-            }
-        }
-    };
+/// A field that a session lacks keeps its default.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct SavedPreferences {
+    pub speed: Option<Speed>,
+    pub lang: Option<Lang>,
+    pub theme: Option<Theme>,
+    pub inspect_tab: Option<InspectTab>,
+    pub shows_tools: Option<bool>,
+    pub shows_code: Option<bool>,
+    pub wants_more: Option<bool>,
+    /// Whether the open section's timeline shows the whole run.
+    pub fit: Option<bool>,
+    pub view: Option<View>,
+    /// The open panels. Only sessions of earlier releases have them.
+    #[serde(default, skip_serializing)]
+    pub tabs: Vec<String>,
 }
 
-preferences! {
-    speed: Speed,
-    lang: Lang,
-    theme: Theme,
-    inspect_tab: Option<InspectTab>,
-    shows_tools: bool,
-    shows_code: Option<bool>,
-    wants_more: bool,
-    fit: bool,
-    view: Option<View>,
+impl SavedPreferences {
+    pub(crate) fn of(state: &State) -> SavedPreferences {
+        let own = &state.cx.preferences;
+        SavedPreferences {
+            speed: Some(own.speed),
+            lang: Some(own.lang),
+            theme: Some(own.theme),
+            inspect_tab: own.inspect_tab,
+            shows_tools: Some(own.shows_tools),
+            shows_code: own.shows_code,
+            wants_more: Some(own.wants_more),
+            fit: Some(state.player().shows_whole_run()),
+            view: own.view,
+            tabs: Vec::new(),
+        }
+    }
+
+    pub(super) fn restore(&self, own: &mut Preferences) {
+        *own = Preferences {
+            lang: self.lang.unwrap_or(own.lang),
+            theme: self.theme.unwrap_or_default(),
+            speed: self.speed.unwrap_or_default(),
+            view: self.view,
+            inspect_tab: self.inspect_tab,
+            shows_tools: self.shows_tools.unwrap_or_default(),
+            shows_code: self.shows_code,
+            wants_more: self.wants_more.unwrap_or_default(),
+        };
+    }
+}
+
+/// A section, and whether it shows a screen other than its run's.
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
+pub(crate) struct SavedScreen {
+    #[serde(rename = "place")]
+    pub section: Section,
+    pub is_home: bool,
+}
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct SavedMap {
+    pub query: String,
+    pub unfolded: Vec<String>,
 }
 
 /// The run and node that are shown, and the tasks that runs belong to.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Workspace {
+pub(crate) struct Workspace {
     pub shown: usize,
     pub node: Option<u8>,
     pub challenge: Option<SavedChallenge>,
@@ -205,9 +232,9 @@ pub(super) struct Workspace {
     pub planner_chapter: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub new_slide: Option<[String; 2]>,
-    pub screen: Option<Screen>,
+    pub screen: Option<SavedScreen>,
     #[serde(default)]
-    pub map: Map,
+    pub map: SavedMap,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub protocol_query: String,
     #[serde(default)]
@@ -216,7 +243,7 @@ pub(super) struct Workspace {
     pub lesson_scores: Vec<Score>,
     #[serde(default, skip_serializing_if = "AttemptsByLesson::is_empty")]
     pub fixes: AttemptsByLesson,
-    /// The places that were left.
+    /// The sections that were left.
     #[serde(default)]
     pub desks: Vec<SavedDesk>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -226,7 +253,7 @@ pub(super) struct Workspace {
     pub recent_runs: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rush_hour: Option<SavedRush>,
-    /// The address of the table, homework or level that is shown instead of a place's home.
+    /// The address of the table, homework or level that is shown in its section.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub over_map: Option<String>,
 }
@@ -234,7 +261,7 @@ pub(super) struct Workspace {
 /// A stored [`SlidePosition`]: the number of slides after the lesson, or the sentinel `TITLE` or `OPENING`.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-pub(super) struct SlidesTurned(u32);
+pub(crate) struct SlidesTurned(u32);
 
 impl SlidesTurned {
     const TITLE: SlidesTurned = SlidesTurned(u32::MAX);
@@ -260,24 +287,24 @@ impl SlidesTurned {
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct SavedDesk {
-    pub screen: Screen,
+pub(crate) struct SavedDesk {
+    pub screen: SavedScreen,
     pub run: Option<usize>,
     pub node: Option<u8>,
     pub fit: bool,
-    pub stage: Stage,
+    pub stage: QuestionPhase,
     pub slides_turned: SlidesTurned,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct SavedChallenge {
+pub(crate) struct SavedChallenge {
     pub lesson: String,
     pub run: usize,
     pub par: Option<u32>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct SavedRecipe {
+pub(crate) struct SavedRecipe {
     pub id: String,
     pub published: usize,
     pub cured: usize,

@@ -12,16 +12,22 @@ use gloo::timers::callback::{Interval, Timeout};
 use web_sys::{Event, Storage};
 use yew::prelude::*;
 
+use super::Suspects;
+use super::tab::{Store, Tab};
+use crate::page::base::choices::DisplayMode;
+use crate::page::base::message::PageMessage;
+use crate::page::base::notice::Notice;
+use crate::page::base::route::Route;
+use crate::page::base::section::Editor;
+use crate::page::player::preferences::PreferencesMessage;
 use crate::page::questions::picture_link::split_address;
-use crate::page::shell::route::Route;
-use crate::page::shell::saved::tab::{Store, Tab};
-use crate::page::shell::saved::{self, Suspects};
+use crate::page::sections::code::CodeMessage;
+use crate::page::shell::saved;
+use crate::page::shell::state::State;
 use crate::page::shell::view::history;
-use crate::page::state::message::Message;
-use crate::page::state::notice::Notice;
-use crate::page::state::{Act, DisplayMode, State};
-use crate::page::widgets::browser;
+use crate::page::widgets::browser::{self, HAS_RETURNED};
 use crate::page::widgets::busy::{Activity, Busy};
+use crate::page::widgets::context::send;
 
 /// The storage key for a session that could not be fully restored.
 const ASIDE: &str = "faultline-unreadable";
@@ -43,28 +49,32 @@ pub fn opening() -> State {
         return after_failure(&failed);
     }
     // A plain route adds nothing to the session, so it is not recorded as a link.
-    mark_opening(&Some(browser::fragment()).filter(|it| !is_place(it)).unwrap_or_default());
+    mark_opening(&Some(browser::fragment()).filter(|it| !is_route(it)).unwrap_or_default());
     let mut state = last_visit();
     let fragment = browser::fragment();
     if let Some(lang) = browser::parameter("lang").and_then(|tag| Lang::of_tag(&tag)) {
-        state.act(Act::Lang(lang));
-        browser::set_address(state.guise == DisplayMode::Presented, &fragment, false);
+        state.send(PreferencesMessage::Lang(lang));
+        browser::set_address(state.cx.window.mode == DisplayMode::Presented, &fragment, false);
     }
     if !fragment.is_empty() {
-        state.act(Act::Follow(fragment.clone()));
+        state.send(PageMessage::Follow(fragment.clone()));
         BEGUN.set(Some(fragment));
-    } else if state.guise != DisplayMode::Whole && state.screen.is_home {
+    } else if state.cx.window.mode != DisplayMode::Whole && !state.shows_player() {
         // A home cannot be presented or embedded.
-        state.act(Act::Follow(Route::of_run(state.run().place, state.run()).to_string()));
+        state.send(PageMessage::Follow(state.run().route().to_string()));
     }
-    let plays = state.guise == DisplayMode::Embedded && browser::parameter("play").is_some();
-    if plays && !state.still && !state.screen.is_home {
-        state.play_film();
-    } else if state.film().is_some() {
-        state.begin_playing();
+    let plays =
+        state.cx.window.mode == DisplayMode::Embedded && browser::parameter("play").is_some();
+    if state.shows_player() {
+        let (player, cx) = state.player_mut();
+        if plays && !cx.window.reduces_motion {
+            player.play_film(cx);
+        } else if player.film(cx).is_some() {
+            player.begin_playing(cx);
+        }
     }
     // Hold playback until the page is drawn.
-    state.update(Message::Hidden(true));
+    state.send(PageMessage::Hidden(true));
     state
 }
 
@@ -72,13 +82,8 @@ pub fn opening() -> State {
 pub(crate) fn is_first_visit() -> bool {
     kept().is_none()
         && browser::fragment().is_empty()
-        && browser::guise() == DisplayMode::default()
+        && browser::mode() == DisplayMode::default()
         && browser::parameter("lang").is_none()
-}
-
-/// Tells whether the page has opened with what an earlier visit saved.
-pub(crate) fn is_return_visit() -> bool {
-    HAS_RETURNED.get()
 }
 
 /// Returns the storage for [`OPENING`], or `None` in a frame. The frames of a tab share their
@@ -93,8 +98,8 @@ fn mark_opening(what: &str) {
 }
 
 /// Recovers from a failed start. Each further failure drops more: first the link, then the shown
-/// run, then all runs. The suspected run goes into the editor as text, unless the editor has a
-/// draft.
+/// run, then all runs. The suspected run goes into the editor as text, unless the editor has a typed
+/// text.
 fn after_failure(failed: &str) -> State {
     browser::clear_fragment();
     let session = kept().unwrap_or_default();
@@ -103,7 +108,7 @@ fn after_failure(failed: &str) -> State {
             mark_opening(SECOND_TRY);
             set_aside(ASIDE, &session);
             new_tab().drop_runs(Suspects::ShownRun, &session);
-            saved::shown_script(&session, fresh())
+            saved::shown_script(&session)
         }
         SECOND_TRY => {
             new_tab().drop_runs(Suspects::AllRuns, &session);
@@ -115,13 +120,23 @@ fn after_failure(failed: &str) -> State {
         }
     };
     let state = last_visit();
-    if state.draft.is_none() && script.is_some() {
-        return State { draft: script, notice: Some(Notice::Breaks), ..state };
+    if state.typed_in(Editor::Script).is_none() && script.is_some() {
+        return told(with_script(state, script), Notice::Breaks);
     }
     if !matches!(failed, "" | SECOND_TRY) {
         set_aside(ASIDE_LINK, failed);
     }
-    State { notice: Some(Notice::RunsSetAside), ..state }
+    told(state, Notice::RunsSetAside)
+}
+
+fn told(mut state: State, notice: Notice) -> State {
+    state.cx.notice = Some(notice);
+    state
+}
+
+fn with_script(mut state: State, script: Option<String>) -> State {
+    state.send(CodeMessage::Write(Editor::Script, script));
+    state
 }
 
 /// Builds the initial state again after an interpreter has loaded. Keeps the notice in `first`
@@ -129,8 +144,8 @@ fn after_failure(failed: &str) -> State {
 pub(crate) fn reopening(first: &State) -> State {
     opened();
     let state = opening();
-    if matches!(first.notice, Some(Notice::Breaks | Notice::RunsSetAside)) {
-        return State { draft: first.draft.clone(), notice: first.notice.clone(), ..state };
+    if let Some(notice @ (Notice::Breaks | Notice::RunsSetAside)) = first.cx.notice.clone() {
+        return told(with_script(state, first.typed_in(Editor::Script).map(str::to_owned)), notice);
     }
     state
 }
@@ -169,8 +184,9 @@ fn set_aside(key: &str, text: &str) {
 }
 
 fn fresh() -> State {
-    let state = State::new(browser::preferred_lang(), browser::wants_stillness());
-    State { guise: browser::guise(), ..state }
+    let mut state = State::new(browser::preferred_lang(), browser::wants_stillness());
+    state.cx.window.mode = browser::mode();
+    state
 }
 
 fn last_visit() -> State {
@@ -183,9 +199,9 @@ fn last_visit() -> State {
 
 fn restored(kept: &str, tab: &mut Tab<Option<Storage>>) -> State {
     let mut state = saved::restore(kept, fresh())
-        .unwrap_or_else(|why| State { notice: Some(Notice::StorageCorrupt(why)), ..fresh() });
+        .unwrap_or_else(|why| told(fresh(), Notice::StorageCorrupt(why)));
     tab.lacks_language = awaits_python();
-    let is_damaged = match state.notice {
+    let is_damaged = match state.cx.notice {
         Some(Notice::StorageCorrupt(_) | Notice::Lost { .. }) => true,
         // Without its interpreter, none of a program's steps can be replayed. The session is
         // reopened once the interpreter loads.
@@ -199,7 +215,7 @@ fn restored(kept: &str, tab: &mut Tab<Option<Storage>>) -> State {
     state
 }
 
-/// Backs up the saved session and removes its runs. Keeps progress, preferences and the draft.
+/// Backs up the saved session and removes its runs. Keeps progress, preferences and the typed texts.
 pub fn forget() {
     if let Some(session) = kept() {
         set_aside(ASIDE, &session);
@@ -213,8 +229,7 @@ type Page = Rc<dyn Fn(&mut dyn FnMut(&mut State))>;
 thread_local! {
     /// Whether saving has stopped.
     static STOPPED: Cell<bool> = const { Cell::new(false) };
-    /// Whether the page has opened with a saved session.
-    static HAS_RETURNED: Cell<bool> = const { Cell::new(false) };
+
     /// Whether the session has changed since it was saved.
     static HAS_CHANGED: Cell<bool> = const { Cell::new(false) };
     static TAB: RefCell<Option<Tab<Option<Storage>>>> = const { RefCell::new(None) };
@@ -266,7 +281,7 @@ pub(crate) fn progress_file() -> String {
 fn follow_other_tabs() {
     with_page(&mut |tab, state| {
         tab.follow(state);
-        if state.progress.history.has_unsaved() {
+        if state.cx.progress.history.has_unsaved() {
             note_change();
         }
     });
@@ -294,7 +309,7 @@ pub fn keep_when_left() {
 /// Saves a short time after each change, and again and again while that fails. Follows the other tabs.
 #[hook]
 pub fn use_autosave(state: &State) {
-    use_effect_with((state.kept_parts(), state.playing), |(_, plays)| {
+    use_effect_with((state.kept_parts(), state.player().is_playing()), |(_, plays)| {
         let busy = (!plays).then(|| Busy::with(Activity::Saving));
         let timer = Timeout::new(AFTER_MS, move || {
             keep_changes();
@@ -302,13 +317,13 @@ pub fn use_autosave(state: &State) {
         });
         move || drop(timer)
     });
-    use_effect_with(state.progress.is_unsaved, |is_unsaved| {
+    use_effect_with(state.cx.progress.is_unsaved, |is_unsaved| {
         let timer = is_unsaved.then(|| Interval::new(RETRY_MS, || _ = keep_changes()));
         move || drop(timer)
     });
-    let is_at_risk = state.progress.is_unsaved
-        && state.guise != DisplayMode::Embedded
-        && state.progress.history.has_unsaved();
+    let is_at_risk = state.cx.progress.is_unsaved
+        && state.cx.window.mode != DisplayMode::Embedded
+        && state.cx.progress.history.has_unsaved();
     use_effect_with(is_at_risk, |is_at_risk| {
         // The browser then asks before it closes the tab.
         let (window, options) =
@@ -335,7 +350,7 @@ fn awaits_python() -> bool {
 }
 
 /// Tells whether a fragment is a route.
-fn is_place(fragment: &str) -> bool {
+fn is_route(fragment: &str) -> bool {
     !fragment.is_empty() && split_address(fragment).is_none() && Route::parse(fragment).is_some()
 }
 
@@ -346,18 +361,17 @@ pub(crate) fn is_run_or_course_link(fragment: &str) -> bool {
 
 /// Follows the address bar: links that are pasted into it, also while the page was starting, and Back.
 #[hook]
-pub(crate) fn use_address(send: &Callback<Message>) {
-    use_effect_with(send.clone(), |send| {
-        let send = send.clone();
+pub(crate) fn use_address() {
+    use_effect_with((), |()| {
         let follow = move |has_changed: bool| {
             let (begun, link) = (BEGUN.take(), browser::fragment());
             let is_link = has_changed
                 || is_run_or_course_link(&link)
-                || is_place(&link)
+                || is_route(&link)
                 || split_address(&link).is_some();
             let is_new = is_link && begun.as_ref() != Some(&link);
             if is_new {
-                send.emit(Message::Arrive(browser::guise(), link.clone()));
+                send(PageMessage::Arrive(browser::mode(), link.clone()));
             }
             // A link stays in the address until its run is saved.
             if !is_run_or_course_link(&link) || !awaits_python() && keep_changes() {

@@ -8,7 +8,7 @@ use faultline_kernel::sorted;
 use faultline_lab::json;
 
 use super::format::{Record, Session, Workspace};
-use crate::page::state::notice::Part;
+use crate::page::base::notice::Part;
 
 fn read(text: &str) -> Session {
     Session::read(text).unwrap_or_default()
@@ -99,11 +99,11 @@ pub(super) fn with_runs_of(older: &str, mut mine: Session) -> Session {
 
 /// Lists the records of each run.
 fn runs(session: &Session) -> Vec<Vec<&Record>> {
-    let mut places: Vec<usize> = session.records.iter().filter_map(|it| it.part().run()).collect();
-    sorted::sort(&mut places);
-    places.dedup();
+    let mut runs: Vec<usize> = session.records.iter().filter_map(|it| it.part().run()).collect();
+    sorted::sort(&mut runs);
+    runs.dedup();
     let of = |at| session.records.iter().filter(|it| it.part().run() == Some(at)).collect();
-    places.into_iter().map(of).collect()
+    runs.into_iter().map(of).collect()
 }
 
 /// Serialises a run's records without its index, for comparison.

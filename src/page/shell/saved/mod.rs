@@ -4,12 +4,12 @@
 //! A session is JSON Lines. The page reports a line that it cannot read, and keeps a copy of the
 //! old text. Sessions of version 2 are migrated.
 
-mod desks;
-mod format;
+pub(crate) mod format;
 pub mod local_storage;
 mod merge;
 pub mod released;
 mod run;
+pub(crate) mod sections;
 pub(crate) mod tab;
 #[cfg(test)]
 pub(crate) mod testing;
@@ -25,20 +25,28 @@ use faultline_lessons::exercise::Exercise;
 use faultline_lessons::plan::Plan;
 use faultline_protocols::ledger::Law;
 
-use super::place::Editor;
-use super::route::Route;
-use super::scripts;
-use crate::page::places::code::saved::SavedEditors;
-use crate::page::places::playground::rush::saved::SavedRush;
-use crate::page::places::teach::class::Stage;
-use crate::page::places::teach::course::paced;
+use super::state::State;
+use crate::class::lead::QuestionPhase;
+use crate::page::base::notice::{Notice, Part, Unreadable};
+use crate::page::base::route::Route;
+use crate::page::base::section::{Editor, Section};
 use crate::page::player::challenge::Challenge;
 use crate::page::player::run::Run;
-use crate::page::state::notice::{Notice, Part, Unreadable};
-use crate::page::state::{Act, Dialog, State};
-pub(crate) use format::Preferences;
-use format::{Coursework, Record, SavedChallenge, Session, SlidesTurned, Workspace};
-pub(crate) use run::{Replayed, SavedTimeline, restore_timeline, save_timeline};
+use crate::page::player::runs::RunId;
+use crate::page::player::saved_timeline::{Replayed, restore_timeline};
+use crate::page::player::scripts;
+use crate::page::sections::SectionCx;
+use crate::page::sections::code::CodeMessage;
+use crate::page::sections::code::saved::SavedEditors;
+use crate::page::sections::learn::{Learn, Map};
+use crate::page::sections::playground::Playground;
+use crate::page::sections::playground::rush::saved::SavedRush;
+use crate::page::sections::teach::course::paced;
+use crate::page::sections::teach::{PlannerForm, Teach};
+use format::{
+    Coursework, Record, SavedChallenge, SavedMap, SavedPreferences, Session, SlidesTurned,
+    Workspace,
+};
 use run::{SavedRun, restore_other_side, save_other_side};
 
 /// Serialises the session.
@@ -48,37 +56,42 @@ pub fn save(state: &State) -> String {
 
 /// The parts that are hardest to recreate come first, in case the text is truncated.
 fn session_of(state: &State) -> Session {
-    if let Some(at_the_exercise) = state.without_solution() {
+    if state.run_screen().projected_story().is_some() {
+        let mut at_the_exercise = state.clone();
+        let (screen, cx) = at_the_exercise.run_screen_mut();
+        screen.close_solution(cx);
         return session_of(&at_the_exercise);
     }
     let mut records = vec![
         Record::Progress {
-            done: state.done.clone(),
-            plan: state.plan.link(),
-            stops: state.learn.stops.clone(),
+            done: state.cx.progress.finished_lessons.clone(),
+            plan: state.cx.progress.followed.link(),
+            stops: state.cx.progress.stops.clone(),
             coursework: Box::new(Coursework {
-                homework: state.learn.homework.clone(),
-                repairs: state.learn.repairs.to_store(),
-                goals: state.learn.goals.clone(),
-                drafts: state.drafts.progress.clone(),
+                homework: state.cx.progress.homework.clone(),
+                repairs: state.cx.progress.repairs.to_store(),
+                goals: state.cx.progress.goals.clone(),
+                drafts: state.cx.progress.drafts.clone(),
                 titles: titles::Titles::of(state),
-                marking: state.teach.marking.clone(),
-                bin: state.progress.bin.clone(),
-                stamps: state.progress.history.stamps.clone(),
+                marking: state.cx.progress.marking.clone(),
+                bin: state.cx.progress.bin.clone(),
+                stamps: state.cx.progress.history.stamps.clone(),
             }),
-            planned: Some((state.teach.planned.link(), state.teach.planned.minutes)),
+            planned: Some((state.cx.progress.planned.link(), state.cx.progress.planned.minutes)),
         },
-        Record::Preferences(Preferences::of(state)),
+        Record::Preferences(SavedPreferences::of(state)),
     ];
     records.extend(
         state
-            .teach
-            .own
+            .cx
+            .progress
+            .own_lessons
             .iter()
             .filter_map(|id| Some(Record::Lesson(faultline_lessons::find(id)?.source.to_string()))),
     );
     records.extend(
-        (!state.teach.results.is_empty()).then(|| Record::Results(state.teach.results.clone())),
+        (!state.cx.progress.results.is_empty())
+            .then(|| Record::Results(state.cx.progress.results.clone())),
     );
     // A larger text cannot run and might leave no room for the runs.
     for (editor, text) in state.texts().into_iter().filter(|(_, text)| text.len() <= MOST_BYTES) {
@@ -89,53 +102,55 @@ fn session_of(state: &State) -> Session {
         };
         records.push(record(text));
     }
-    for (at, run) in state.runs.iter().enumerate() {
+    for (at, (_, run)) in state.cx.runs.iter().enumerate() {
         records.extend(run.script().map(|own| Record::Script(at, own.source.to_string())));
     }
     records.push(Record::Workspace(Box::new(save_workspace(state))));
-    for (at, run) in state.runs.iter().enumerate() {
+    for (at, (_, run)) in state.cx.runs.iter().enumerate() {
         records.push(Record::Run(at, Box::new(SavedRun::of(run))));
         records.extend(save_other_side(run).map(|side| Record::OtherSide(at, side)));
     }
     Session { records, lost: Vec::new() }
 }
 
-/// Builds the workspace record. Omits a challenge whose run was closed.
-fn save_workspace(state: &State) -> Workspace {
-    let challenge = state.challenge.as_ref().and_then(|it| {
-        Some(SavedChallenge {
+/// Builds the workspace record.
+pub(super) fn save_workspace(state: &State) -> Workspace {
+    let (runs, screen, (map, planner)) =
+        (&state.cx.runs, state.run_screen(), (state.learn.map(), state.teach.planner()));
+    let challenge = runs.iter().enumerate().find_map(|(at, (_, run))| {
+        run.challenge.as_ref().map(|it| SavedChallenge {
             lesson: it.lesson.to_owned(),
-            run: state.index_of(&it.run)?,
+            run: at,
             par: it.par,
         })
     });
     let route = state.route();
     Workspace {
-        shown: state.at,
-        node: state.node.map(|node| node.0),
+        shown: runs.position(screen.player.run_id(&state.cx)).unwrap_or(0),
+        node: screen.player.node().map(|node| node.0),
         challenge,
         recipe: None,
-        asks: state.stage != Stage::Begun,
-        counted: state.stage == Stage::Counted,
-        slides_turned: SlidesTurned::of(state.slide_position),
-        cohort: state.teach.cohort.clone(),
-        presented: Some(state.teach.presented.link()),
-        left_at: state.teach.left_at.as_ref().map(Route::to_string),
-        exercise: state.teach.exercises.unplanned.map(Exercise::id),
-        exercise_round: Some(state.teach.exercises.round).filter(|round| *round > 0),
-        countdown: state.teach.countdown.clone(),
-        new_slide: Some(state.teach.new_slide.clone()).filter(|typed| *typed != [""; 2]),
-        planner_chapter: state.teach.chapter.clone(),
-        screen: Some(state.screen),
-        map: state.learn.map.clone(),
-        protocol_query: state.protocol_query.clone(),
-        lesson_answers: state.learn.answers.clone(),
-        lesson_scores: state.learn.scores.clone(),
-        fixes: state.learn.fixes.clone(),
-        desks: desks::save(state),
-        editors: SavedEditors::of(state),
-        recent_runs: state.recent_runs.iter().filter_map(|run| state.index_of(run)).collect(),
-        rush_hour: SavedRush::of(state),
+        asks: screen.question() != QuestionPhase::Begun,
+        counted: screen.question() == QuestionPhase::Counted,
+        slides_turned: SlidesTurned::of(screen.slide_position()),
+        cohort: state.cx.classroom.cohort.clone(),
+        presented: Some(state.cx.classroom.presented.link()),
+        left_at: state.cx.classroom.left_at.as_ref().map(Route::to_string),
+        exercise: state.cx.classroom.exercises.unplanned.map(Exercise::id),
+        exercise_round: Some(state.cx.classroom.exercises.round).filter(|round| *round > 0),
+        countdown: state.cx.classroom.countdown.clone(),
+        new_slide: Some(planner.new_slide.clone()).filter(|typed| *typed != [""; 2]),
+        planner_chapter: planner.chapter.clone(),
+        screen: Some(sections::screen_of(state, state.cx.section())),
+        map: SavedMap { query: map.query.clone(), unfolded: map.unfolded.clone() },
+        protocol_query: state.playground.query().into(),
+        lesson_answers: state.cx.progress.answers.clone(),
+        lesson_scores: state.cx.progress.scores.clone(),
+        fixes: state.cx.progress.fixes.clone(),
+        desks: sections::save(state),
+        editors: SavedEditors::of(&state.code, &state.cx),
+        recent_runs: runs.recent().filter_map(|id| runs.position(id)).collect(),
+        rush_hour: SavedRush::of(&state.playground, runs),
         over_map: matches!(
             route,
             Route::Table(_) | Route::Protocols(_) | Route::Homework(_) | Route::Repair(_)
@@ -151,69 +166,75 @@ fn save_workspace(state: &State) -> Workspace {
 pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
     let mut session = Session::read(text)?;
     session.join_recipe();
-    let mut state = State { playing: false, ..fresh };
+    let mut state = fresh;
     // A lesson that no longer parses is offered in the editor.
-    let unread = restore_progress(&session, &mut state);
-    let texts = unread.into_iter().map(|text| (Editor::Script, text));
-    let texts = texts.chain(session.records.iter().filter_map(Record::text));
-    let mut texts = Vec::from_iter(texts.map(|(editor, text)| (editor.dialog(), text)));
+    let unread =
+        restore_progress(&session, &mut state.cx).into_iter().map(|text| (Editor::Script, text));
+    let mut texts = Vec::from_iter(unread.chain(session.records.iter().filter_map(Record::text)));
+    let mut shows_whole_run = true;
     for record in &session.records {
-        if let Record::Preferences(preferences) = record {
-            preferences.with_inspect_tab().apply(&mut state);
+        if let Record::Preferences(saved) = record {
+            saved.with_inspect_tab().restore(&mut state.cx.preferences);
+            shows_whole_run = saved.fit.unwrap_or(true);
         }
     }
-    let editors = session.workspace().and_then(|workspace| workspace.editors.as_ref());
-    for (editor, own) in [
-        (Dialog::Script, &mut state.draft),
-        (Dialog::Program, &mut state.code),
-        (Dialog::Sql, &mut state.editors.sql),
-    ] {
-        if !editors.is_some_and(|editors| editors.shows_copy(editor))
-            && let Some(first) = texts.iter().position(|it| it.0 == editor)
-        {
-            *own = Some(texts.remove(first).1);
-        }
+    let no_workspace = Workspace::default();
+    let workspace = session.workspace().unwrap_or(&no_workspace);
+    let editors = workspace.editors.clone().unwrap_or_default();
+    let has_script = !editors.shows_copy(Editor::Script)
+        && texts.iter().any(|(editor, _)| *editor == Editor::Script);
+    let mut rescued = None;
+    let (runs, lost) = restore_runs(&session, &mut state.cx, has_script, &mut rescued);
+    let mut ids = Vec::new();
+    if let Some((_, first)) = runs.first() {
+        state.cx.begin_with(first.clone());
+        ids.push((runs[0].0, state.cx.runs.latest()));
+        ids.extend(runs[1..].iter().map(|(at, run)| (*at, state.cx.runs.add(run.clone(), None))));
+        state = State::empty(state.cx);
     }
-    state.spare = texts;
-    let (runs, lost) = restore_runs(&session, &mut state);
-    if !runs.is_empty() {
-        state.runs = runs.iter().map(|(_, run)| run.clone()).collect();
-        state.at = 0;
-        state.screen.place = state.run().place;
-        if let Some(workspace) = session.workspace() {
-            restore_workspace(workspace, &runs, &mut state);
-        }
-        restore_tryouts(&session, &runs, &mut state);
+    let run = |saved: usize| ids.iter().find(|(at, _)| *at == saved).map(|(_, id)| *id);
+    for (code, editor) in state.code.iter_mut().zip(Editor::ALL) {
+        let own = texts.extract_if(.., |(of, _)| *of == editor).map(|(_, text)| text).collect();
+        editors.restore(code, &state.cx, own, &run);
+    }
+    if !ids.is_empty() {
+        restore_workspace(workspace, &run, shows_whole_run, &mut state);
+        restore_tryouts(&session, &run, &mut state);
     }
     for record in &session.records {
         if let Record::Progress { coursework, .. } = record {
-            coursework.titles.apply(&mut state);
+            coursework.titles.apply(&mut state.cx);
         }
     }
-    state.resume_stops();
-    state.act(Act::Select(None));
     if !lost.is_empty() {
         let mut damaged = lost
             .iter()
             .filter(|it| matches!(it, Part::Run(_) | Part::Script(_)))
             .filter_map(|it| it.run());
-        let rescued = damaged.find_map(|at| Some((at, session.text_of(at)?)));
-        let (in_editor, script) =
-            if state.draft.is_none() { rescued.unzip() } else { (None, None) };
-        state.draft = state.draft.or(script);
-        state.notice = Some(Notice::Lost { parts: lost, in_editor });
+        let (in_editor, script) = damaged
+            .find_map(|at| Some((at, session.text_of(at)?)))
+            .filter(|_| !has_script && rescued.is_none())
+            .unzip();
+        rescued = rescued.or(script);
+        state.cx.notice = Some(Notice::Lost { parts: lost, in_editor });
     }
+    if rescued.is_some() {
+        state.code[Editor::Script as usize]
+            .update(&mut state.cx, CodeMessage::Write(Editor::Script, rescued));
+    }
+    state.learn.resume_stops(&state.cx);
+    state.follow();
     Ok(state)
 }
 
 /// Restores the progress into a page that has none. Returns the texts of own lessons that do not parse.
-fn restore_progress(session: &Session, state: &mut State) -> Vec<String> {
+fn restore_progress(session: &Session, cx: &mut SectionCx) -> Vec<String> {
     let (mut unread, mut stamps) = (Vec::new(), Default::default());
     // The user's lessons come first, because courses refer to them.
     for record in &session.records {
         let Record::Lesson(text) = record else { continue };
         match faultline_lessons::own::adopt(text) {
-            Ok(lesson) => state.keep_own_lesson(lesson),
+            Ok(lesson) => cx.progress.keep_own_lesson(lesson),
             Err(_) => unread.push(text.clone()),
         }
     }
@@ -221,39 +242,45 @@ fn restore_progress(session: &Session, state: &mut State) -> Vec<String> {
         match record {
             Record::Progress { done, plan, planned, stops, coursework } => {
                 let coursework = Coursework::clone(coursework);
-                state.learn.homework = coursework.homework;
-                state.learn.repairs = coursework.repairs;
-                state.learn.goals = coursework.goals;
-                state.drafts.progress = coursework.drafts;
-                state.teach.marking = coursework.marking;
-                state.progress.bin = coursework.bin;
+                cx.progress.homework = coursework.homework;
+                cx.progress.repairs = coursework.repairs;
+                cx.progress.goals = coursework.goals;
+                cx.progress.drafts = coursework.drafts;
+                cx.progress.marking = coursework.marking;
+                cx.progress.bin = coursework.bin;
                 stamps = coursework.stamps;
-                state.learn.stops.clone_from(stops);
-                state.done.clone_from(done);
-                state.plan = Plan::linked(plan).unwrap_or_default();
-                state.teach.planned = match planned {
+                cx.progress.stops.clone_from(stops);
+                cx.progress.finished_lessons.clone_from(done);
+                cx.progress.followed = Plan::linked(plan).unwrap_or_default();
+                cx.progress.planned = match planned {
                     Some((link, minutes)) => {
                         paced(Plan::linked(link).unwrap_or_default(), *minutes)
                     }
-                    None => state.plan.clone(),
+                    None => cx.progress.followed.clone(),
                 };
-                coursework.titles.apply(state);
+                coursework.titles.apply(cx);
             }
-            Record::Results(results) => state.teach.results.clone_from(results),
+            Record::Results(results) => cx.progress.results.clone_from(results),
             Record::Workspace(workspace) => {
-                state.learn.answers.clone_from(&workspace.lesson_answers);
-                state.learn.scores.clone_from(&workspace.lesson_scores);
-                state.learn.fixes.clone_from(&workspace.fixes);
+                cx.progress.answers.clone_from(&workspace.lesson_answers);
+                cx.progress.scores.clone_from(&workspace.lesson_scores);
+                cx.progress.fixes.clone_from(&workspace.fixes);
             }
             _ => {}
         }
     }
-    state.begin_history(stamps);
+    cx.progress.begin_history(stamps);
     unread
 }
 
-/// Returns the runs that can be replayed, each with its saved index, and all parts that are lost.
-fn restore_runs(session: &Session, state: &mut State) -> (Vec<(usize, Run)>, Vec<Part>) {
+/// Returns the runs that can be replayed, each with its saved index, and all parts that are lost. Unless the
+/// script editor `has_script`, the script of a run that no longer fits is `rescued` for it.
+fn restore_runs(
+    session: &Session,
+    cx: &mut SectionCx,
+    has_script: bool,
+    rescued: &mut Option<String>,
+) -> (Vec<(usize, Run)>, Vec<Part>) {
     let (mut runs, mut lost, mut displaced) = (Vec::new(), session.lost.clone(), Vec::new());
     for record in &session.records {
         let Record::Run(at, saved) = record else { continue };
@@ -262,12 +289,9 @@ fn restore_runs(session: &Session, state: &mut State) -> (Vec<(usize, Run)>, Vec
         });
         match saved.restore(own.map(Arc::new), &mut displaced) {
             Some((run, fit)) => {
-                if fit == Replayed::Partly && state.notice.is_none() {
-                    state.notice = Some(Notice::Corrected {
-                        run: runs.len(),
-                        in_editor: state.draft.is_none(),
-                    });
-                    state.draft = state.draft.take().or(saved.script().cloned());
+                if fit == Replayed::Partly && cx.notice.is_none() {
+                    cx.notice = Some(Notice::Corrected { run: runs.len(), in_editor: !has_script });
+                    *rescued = saved.script().filter(|_| !has_script).cloned();
                 }
                 runs.push((*at, run));
             }
@@ -284,7 +308,7 @@ fn restore_runs(session: &Session, state: &mut State) -> (Vec<(usize, Run)>, Vec
             }
             // If the run is lost but the user's script is not, open the script afresh.
             (Record::Script(at, source), None) => {
-                runs.extend(scripts::open(state.lang, source).map(|(run, _)| (*at, run)));
+                runs.extend(scripts::open(cx.lang(), source).map(|(run, _)| (*at, run)));
             }
             _ => {}
         }
@@ -294,50 +318,62 @@ fn restore_runs(session: &Session, state: &mut State) -> (Vec<(usize, Run)>, Vec
     (runs, lost)
 }
 
-fn restore_tryouts(session: &Session, runs: &[(usize, Run)], state: &mut State) {
+fn restore_tryouts(session: &Session, run: &dyn Fn(usize) -> Option<RunId>, state: &mut State) {
     for record in &session.records {
-        if let Record::Run(place, saved) = record
-            && let Some(at) = runs.iter().position(|(at, _)| at == place)
+        if let Record::Run(at, saved) = record
+            && let Some(id) = run(*at)
         {
             let tryout = saved.tryout.as_ref().and_then(restore_timeline);
-            state.restore_attempt(at, tryout.map(|(timeline, _)| timeline));
+            state.cx.restore_attempt(id, tryout.map(|(timeline, _)| timeline));
         }
     }
 }
 
-fn restore_workspace(saved: &Workspace, runs: &[(usize, Run)], state: &mut State) {
-    let place = |saved: usize| runs.iter().position(|(at, _)| *at == saved);
-    let run = |saved: usize| Some(runs[place(saved)?].1.clone());
-    state.teach.cohort = saved.cohort.clone();
+fn restore_workspace(
+    saved: &Workspace,
+    run: &dyn Fn(usize) -> Option<RunId>,
+    shows_whole_run: bool,
+    state: &mut State,
+) {
+    state.cx.classroom.cohort = saved.cohort.clone();
     let presented = saved.presented.as_deref().and_then(Plan::linked);
-    state.teach.presented = presented.map(|plan| state.teach.timed(plan)).unwrap_or_default();
-    state.teach.left_at = saved.left_at.as_deref().and_then(Route::parse);
-    state.teach.exercises.unplanned = saved.exercise.as_deref().and_then(Exercise::with_id);
-    state.teach.exercises.round = saved.exercise_round.unwrap_or(0);
-    state.teach.countdown.clone_from(&saved.countdown);
-    state.teach.new_slide = saved.new_slide.clone().unwrap_or_default();
-    state.teach.chapter.clone_from(&saved.planner_chapter);
-    state.challenge = saved.challenge.as_ref().and_then(|it| {
-        let lesson = faultline_lessons::find(&it.lesson)?;
+    state.cx.classroom.presented =
+        presented.map(|plan| state.cx.progress.timed(plan)).unwrap_or_default();
+    state.cx.classroom.left_at = saved.left_at.as_deref().and_then(Route::parse);
+    state.cx.classroom.exercises.unplanned = saved.exercise.as_deref().and_then(Exercise::with_id);
+    state.cx.classroom.exercises.round = saved.exercise_round.unwrap_or(0);
+    state.cx.classroom.countdown.clone_from(&saved.countdown);
+    if let Some(it) = &saved.challenge
+        && let Some((lesson, id)) = faultline_lessons::find(&it.lesson).zip(run(it.run))
+    {
         // In early releases, every lesson could be a challenge, always about this law.
         let law = lesson.script.task.challenge.unwrap_or(Law::AN_ORDER_IS_CHARGED_ONCE);
-        Some(Challenge { lesson: lesson.id, law, run: run(it.run)?, par: it.par })
+        state.cx.runs[id].challenge = Some(Challenge { lesson: lesson.id, law, par: it.par });
+    }
+    state.learn =
+        Learn::new(Map { query: saved.map.query.clone(), unfolded: saved.map.unfolded.clone() });
+    state.playground = Playground::new(saved.protocol_query.clone());
+    state.teach = Teach::new(PlannerForm {
+        chapter: saved.planner_chapter.clone(),
+        new_slide: saved.new_slide.clone().unwrap_or_default(),
     });
-    state.learn.map = saved.map.clone();
-    state.protocol_query.clone_from(&saved.protocol_query);
-    state.recent_runs = saved.recent_runs.iter().copied().filter_map(run).collect();
-    state.rush = saved.rush_hour.as_ref().and_then(|rush| rush.restore(run, state.still));
-    desks::restore(saved, place, state);
-    saved.editors.clone().unwrap_or_default().restore(run, state);
+    state.cx.runs.restore_recent(saved.recent_runs.iter().copied().filter_map(run).collect());
+    saved.rush_hour.iter().for_each(|rush| rush.restore(&mut state.playground, &state.cx, run));
+    sections::restore(saved, run, shows_whole_run, state);
+    if let Section::Code(editor) = state.cx.section()
+        && !state.shows_player()
+    {
+        state.code[editor as usize].show_answer(&mut state.cx);
+    }
     if let Some(route) = saved.over_map.as_deref().and_then(Route::parse) {
-        let notice = state.notice.take();
-        state.go(&route);
-        state.notice = notice;
+        let notice = state.cx.notice.take();
+        state.perform(&mut |state| state.go(&route));
+        state.cx.notice = notice;
     }
 }
 
 /// Returns the script of the run that was shown, without playing it.
-pub fn shown_script(text: &str, _fresh: State) -> Option<String> {
+pub fn shown_script(text: &str) -> Option<String> {
     let session = Session::read(text).ok()?;
     session.text_of(session.workspace()?.shown)
 }

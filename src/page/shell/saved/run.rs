@@ -1,18 +1,18 @@
 //! A saved run: every branch as a script, and the position in its lesson.
 
-use std::rc::Rc;
 use std::sync::Arc;
 
-use faultline_engine::{BranchId, By, Move, Script, Timeline, Until};
-use faultline_lessons::drafts::FirstDraft;
+use faultline_engine::{By, Timeline};
 use faultline_lessons::{Bookmark, GoalTry, Lesson, LessonState};
 use serde::{Deserialize, Serialize};
 
 use super::released::AnyLesson;
-use crate::page::places::playground::{self, Guide};
+use crate::page::base::section::Section;
+use crate::page::player::free_play::Guide;
 use crate::page::player::run::Run;
-use crate::page::shell::place::Place;
-use crate::page::shell::scripts;
+use crate::page::player::saved_timeline::{
+    Replayed, SavedTimeline, restore_timeline, save_timeline,
+};
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct SavedRun {
@@ -20,8 +20,9 @@ pub(super) struct SavedRun {
     pub timeline: SavedTimeline,
     #[serde(default, skip_serializing_if = "Guide::is_empty")]
     pub guide: Guide,
-    /// The run's place. If `None`, a lesson belongs to Learn and any other run to the Playground.
-    pub place: Option<Place>,
+    /// The run's section. If `None`, a lesson belongs to Learn and any other run to the Playground.
+    #[serde(rename = "place")]
+    pub section: Option<Section>,
     /// The undo history: the run before each recent change, newest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub undo: Vec<SavedTimeline>,
@@ -49,40 +50,6 @@ pub(super) struct SavedLesson {
     pub bookmark: Bookmark,
 }
 
-#[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) struct SavedTimeline {
-    pub current: usize,
-    pub position: usize,
-    pub branches: Vec<SavedBranch>,
-    /// Whether the change that led to this run left out a fault.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub lacks_a_fault: bool,
-    /// The protocol whose first draft the run belongs to.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub draft: Option<String>,
-}
-
-impl SavedTimeline {
-    pub(crate) fn draft(&self) -> Option<Rc<FirstDraft>> {
-        FirstDraft::of(playground::find(self.draft.as_ref()?)?)
-    }
-}
-
-#[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(crate) struct SavedBranch {
-    pub name: String,
-    /// The parent branch, and the step where this one left it.
-    pub parent: Option<(usize, usize)>,
-    pub script: String,
-}
-
-/// The extent to which a run's moves could be replayed. After a correction of its model, some moves may not fit.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Replayed {
-    Partly,
-    Whole,
-}
-
 impl SavedRun {
     pub(super) fn of(run: &Run) -> SavedRun {
         let lesson = run.lesson_state().map(|lesson_state| SavedLesson {
@@ -94,7 +61,7 @@ impl SavedRun {
             lesson,
             timeline: of_lesson.unwrap_or_else(|| run.saved()),
             guide: run.guide.clone(),
-            place: Some(run.place),
+            section: Some(run.section),
             undo: save_undo(run),
             interlude: run
                 .teach_aside(|lesson_state| lesson_state.interlude_run_mut().map(save_timeline))
@@ -167,7 +134,7 @@ impl SavedRun {
         run.draft = self.timeline.draft();
         run.guide.clone_from(&self.guide);
         run.earlier = undo.iter().rev().cloned().map(Into::into).collect();
-        run.place = self.place.unwrap_or(run.place);
+        run.section = self.section.unwrap_or(run.section);
         Some((run, fit))
     }
 
@@ -221,75 +188,4 @@ pub(super) fn restore_other_side(
         _ => {}
     });
     Some(())
-}
-
-pub(crate) fn save_timeline(timeline: &mut Timeline) -> SavedTimeline {
-    let (current, position) = (timeline.current(), timeline.position());
-    let branches = (0..timeline.branches().len()).map(BranchId);
-    let branches = branches.map(|id| {
-        timeline.switch(id);
-        save_branch(timeline)
-    });
-    let branches = branches.collect();
-    timeline.switch(current);
-    timeline.seek(position);
-    SavedTimeline { branches, current: current.0, position, lacks_a_fault: false, draft: None }
-}
-
-fn save_branch(timeline: &Timeline) -> SavedBranch {
-    let branch = timeline.branch();
-    SavedBranch {
-        name: branch.name.clone(),
-        parent: branch.parent.map(|(from, step)| (from.0, step)),
-        script: scripts::whole(timeline),
-    }
-}
-
-pub(crate) fn restore_timeline(run: &SavedTimeline) -> Option<(Timeline, Replayed)> {
-    let (trunk, others) = run.branches.split_first()?;
-    let script = parse(trunk)?;
-    let mut timeline = script.timeline();
-    let mut fit = make_all(&mut timeline, script.moves.iter().map(|one| &one.what));
-    timeline.name_branch(BranchId(0), trunk.name.clone());
-    for (number, branch) in (1..).zip(others) {
-        let (parent, step) = branch.parent.filter(|(parent, _)| *parent < number)?;
-        timeline.switch(BranchId(parent));
-        timeline.seek(step);
-        // `fork` first: otherwise the director would continue the parent branch.
-        timeline.fork();
-        fit = fit.min(make_all(&mut timeline, moves_after(parse(branch)?, step).iter()));
-        if timeline.current() != BranchId(number) {
-            return None;
-        }
-        timeline.name_branch(BranchId(number), branch.name.clone());
-    }
-    timeline.switch(BranchId(run.current));
-    timeline.seek(run.position);
-    Some((timeline, fit))
-}
-
-fn parse(branch: &SavedBranch) -> Option<Script> {
-    Script::parse(&branch.script).ok()
-}
-
-/// Returns the moves of a script after its first `steps` steps.
-fn moves_after(script: Script, steps: usize) -> Vec<Move> {
-    let mut skip = u32::try_from(steps).unwrap_or(u32::MAX);
-    let moves = script.moves.into_iter().filter_map(|one| match one.what {
-        Move::Play(Until::Steps(played)) => {
-            let rest = played.saturating_sub(skip);
-            skip = skip.saturating_sub(played);
-            (rest > 0).then_some(Move::Play(Until::Steps(rest)))
-        }
-        other if skip == 0 => Some(other),
-        _ => {
-            skip -= 1;
-            None
-        }
-    });
-    moves.collect()
-}
-
-fn make_all<'m>(timeline: &mut Timeline, mut moves: impl Iterator<Item = &'m Move>) -> Replayed {
-    moves.try_for_each(|one| timeline.make(one)).map_or(Replayed::Partly, |()| Replayed::Whole)
 }

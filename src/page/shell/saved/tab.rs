@@ -6,8 +6,9 @@ use faultline_lessons::scripts;
 
 use super::format::Session;
 use super::{Suspects, merge, restore_progress, session_of, without};
-use crate::page::shell::place::Editor;
-use crate::page::state::State;
+use crate::page::sections::SectionCx;
+use crate::page::sections::progress::Progress;
+use crate::page::shell::state::State;
 
 /// The key of the session, in both stores.
 pub(crate) const SESSION: &str = "faultline";
@@ -63,11 +64,11 @@ impl<S: Store> Tab<S> {
     /// Saves `state` in both stores. Returns `false` if the shared one has refused it.
     pub(crate) fn save(&mut self, state: &mut State) -> bool {
         if scripts::are_loaded() {
-            state.stamp();
+            state.cx.stamp();
         }
         self.follow(state);
-        let unsaved = Rc::clone(&state.progress.history);
-        Rc::make_mut(&mut state.progress.history).mark_saved();
+        let unsaved = Rc::clone(&state.cx.progress.history);
+        Rc::make_mut(&mut state.cx.progress.history).mark_saved();
         let mut session = self.session_of(state);
         let shared = self.shared.read(SESSION).unwrap_or_default();
         let has_seen = shared == self.seen;
@@ -87,7 +88,7 @@ impl<S: Store> Tab<S> {
                 self.seen = merged;
             }
         } else {
-            state.progress.history = unsaved;
+            state.cx.progress.history = unsaved;
             session = self.session_of(state);
         }
         // If the tab's own copy does not fit, a reload must use the shared one.
@@ -96,7 +97,7 @@ impl<S: Store> Tab<S> {
         } else if !is_saved && !self.own.write(BASE, &self.base) {
             self.own.write(BASE, "");
         }
-        state.progress.is_unsaved = !is_saved;
+        state.cx.progress.is_unsaved = !is_saved;
         is_saved
     }
 
@@ -125,15 +126,16 @@ impl<S: Store> Tab<S> {
         let shared = Session::read(&self.seen).unwrap_or_default();
         let base = Session::read(&self.base).unwrap_or_default();
         let of_others = shared.records.iter().filter(|record| !base.records.contains(record));
-        let texts: Vec<(Editor, String)> = of_others.filter_map(|record| record.text()).collect();
-        state.progress_file(texts)
+        let texts =
+            state.texts().into_iter().chain(of_others.filter_map(|record| record.text())).collect();
+        state.cx.progress_file(texts)
     }
 }
 
 #[inline(never)]
 fn take_progress(session: &str, state: &mut State) {
-    let mut theirs = state.without_progress();
+    let mut theirs = SectionCx { progress: Progress::default(), ..state.cx.clone() };
     restore_progress(&Session::read(session).unwrap_or_default(), &mut theirs);
-    state.merge_progress(&theirs.progress.history);
-    state.settle();
+    state.perform(&mut |state| _ = state.cx.merge_progress(&theirs.progress.history));
+    state.follow();
 }

@@ -9,8 +9,10 @@ use faultline_engine::words::Lang;
 
 use super::restore;
 use super::tab::{Store, Tab};
-use crate::page::state::message::Message;
-use crate::page::state::{Act, State};
+use crate::page::base::message::{AnyMessage, PageMessage};
+use crate::page::player::cx::Effect;
+use crate::page::player::runs::RunId;
+use crate::page::shell::state::State;
 
 #[derive(Clone, Default)]
 pub(crate) struct Memory {
@@ -65,23 +67,23 @@ impl Browser {
 
 impl OpenTab {
     /// Handles a message a second after the browser's last one, and does not save yet.
-    pub(crate) fn send(&mut self, message: Message) {
+    pub(crate) fn send(&mut self, message: impl Into<AnyMessage>) {
         self.browser.now_ms.update(|now| now + 1000.0);
-        self.page.playback.now_ms = self.browser.now_ms.get();
-        self.page.update(message);
+        self.page.cx.window.now_ms = self.browser.now_ms.get();
+        self.page.send(message);
     }
 
-    pub(crate) fn does(&mut self, act: Act) {
-        self.does_all([Message::Act(act)]);
+    pub(crate) fn does(&mut self, message: impl Into<AnyMessage>) {
+        self.does_all([message]);
     }
 
-    pub(crate) fn does_all(&mut self, messages: impl IntoIterator<Item = Message>) {
+    pub(crate) fn does_all(&mut self, messages: impl IntoIterator<Item = impl Into<AnyMessage>>) {
         messages.into_iter().for_each(|message| self.send(message));
         self.save();
     }
 
     pub(crate) fn go(&mut self, address: &str) {
-        self.does(Act::Follow(address.into()));
+        self.does(PageMessage::Follow(address.into()));
     }
 
     pub(crate) fn save(&mut self) {
@@ -114,4 +116,18 @@ impl DerefMut for OpenTab {
     fn deref_mut(&mut self) -> &mut State {
         &mut self.page
     }
+}
+
+/// Returns the id of the open run with this index.
+pub(crate) fn nth_run(page: &State, nth: usize) -> RunId {
+    page.cx.runs.iter().nth(nth).expect("a run").0
+}
+
+/// Returns the index of the shown run.
+pub(crate) fn shown_index(page: &State) -> usize {
+    page.cx.runs.position(page.player().run_id(&page.cx)).expect("an open run")
+}
+
+pub(crate) fn show_nth_run(page: &mut State, nth: usize) {
+    page.send(Effect::ShowRun(nth_run(page, nth)));
 }

@@ -3,8 +3,9 @@
 use faultline_lessons::plan::Plan;
 use serde::{Deserialize, Serialize};
 
-use crate::page::places::teach::course::paced;
-use crate::page::state::State;
+use crate::page::sections::SectionCx;
+use crate::page::sections::teach::course::paced;
+use crate::page::shell::state::State;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
@@ -20,13 +21,13 @@ pub(super) struct Titles {
 
 impl Titles {
     pub(super) fn of(state: &State) -> Titles {
-        let courses = [&state.plan, &state.teach.presented]
+        let courses = [&state.cx.progress.followed, &state.cx.classroom.presented]
             .into_iter()
             .filter(|plan| !plan.lessons.is_empty());
         let minutes = courses.clone().map(|plan| (plan.link(), plan.minutes)).collect();
         let mut known: Vec<_> = courses.map(|plan| (plan.link(), plan.title.clone())).collect();
         known.dedup();
-        Titles { planned: state.teach.planned.title.clone(), known, minutes }
+        Titles { planned: state.cx.progress.planned.title.clone(), known, minutes }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -34,18 +35,18 @@ impl Titles {
     }
 
     /// Gives the restored courses their titles and minutes.
-    pub(super) fn apply(&self, state: &mut State) {
+    pub(super) fn apply(&self, cx: &mut SectionCx) {
         let title = |plan: &Plan| self.known.iter().rfind(|(link, _)| *link == plan.link());
-        state.teach.planned.title.clone_from(&self.planned);
+        cx.progress.planned.title.clone_from(&self.planned);
         let timed = [self.minutes.first(), self.minutes.last()];
-        let mut courses = [state.plan.clone(), state.teach.presented.clone()];
+        let mut courses = [cx.progress.followed.clone(), cx.classroom.presented.clone()];
         for (plan, timed) in courses.iter_mut().zip(timed) {
             *plan = match timed.filter(|(link, _)| *link == plan.link()) {
                 Some((_, minutes)) => paced(plan.clone(), *minutes),
-                None => state.teach.timed(plan.clone()),
+                None => cx.progress.timed(plan.clone()),
             };
             plan.title = title(plan).map(|(_, title)| title.clone()).unwrap_or_default();
         }
-        [state.plan, state.teach.presented] = courses;
+        [cx.progress.followed, cx.classroom.presented] = courses;
     }
 }

@@ -1,16 +1,18 @@
-//! The bar at the top: the four places, Share, language, theme and help.
+//! The bar at the top: the four sections, Share, language, theme and help.
 
 use faultline_engine::words::{Lang, Text};
 use yew::prelude::*;
 
 use super::help::HELP;
-use super::share::SHARE;
-use crate::page::state::{Act, Dialog, State, Theme};
-use crate::page::widgets::context::Link;
+use crate::page::base::choices::{Dialog, Theme};
+use crate::page::base::message::PageMessage;
+use crate::page::player::preferences::PreferencesMessage;
+use crate::page::questions::share::SHARE;
+use crate::page::shell::state::State;
+use crate::page::widgets::context::{Link, on_click};
 use crate::page::widgets::icons::{self, Icon, icon};
-use crate::page::widgets::on_click;
 
-const PLACES: Text = Text::new("Places", "主导航");
+const SECTIONS: Text = Text::new("Places", "主导航");
 const THEME_AUTO: Text = Text::new("Same as system", "跟随系统");
 const THEME_LIGHT: Text = Text::new("Light", "浅色");
 const THEME_DARK: Text = Text::new("Dark", "深色");
@@ -23,14 +25,17 @@ const TOOLS: Text = Text::new("Tools", "工具");
 const HELP_AND_KEYS: Text = Text::new("Help and keys", "帮助与快捷键");
 
 /// Draws the bar. In a narrow window, the style sheet writes each button's `data-word` below its icon.
-pub(crate) fn header(state: &State, act: &Callback<Act>) -> Html {
-    let lang = state.lang;
-    let theme = match state.theme {
+pub(crate) fn header(state: &State) -> Html {
+    let lang = state.cx.lang();
+    let theme = match state.cx.preferences.theme {
         Theme::Auto => THEME_AUTO.say(lang),
         Theme::Light => THEME_LIGHT.say(lang),
         Theme::Dark => THEME_DARK.say(lang),
     };
     let theme = format!("{}: {theme}", THEME.say(lang));
+    let has_run_to_share = state.shows_player()
+        || state.rush_shown().is_some()
+        || state.editor_shown().is_some_and(|code| code.shared_answer(&state.cx).is_some());
     let other = Lang::ALL.into_iter().find(|other| *other != lang).unwrap_or_default();
     html! {
         <header class="bar">
@@ -40,27 +45,27 @@ pub(crate) fn header(state: &State, act: &Callback<Act>) -> Html {
                 </svg>
                 <h1>{ "Faultline" }</h1>
             </div>
-            <nav class="places" aria-label={PLACES.say(lang)}>
+            <nav class="places" aria-label={SECTIONS.say(lang)}>
                 for way in state.ways() {
-                    <Link to={way.clone()} is_current={way.place() == state.screen.place}>
-                        { icons::place(way.place()) }{ way.place().title().say(lang) }
+                    <Link to={way.clone()} is_current={way.section() == state.cx.section()}>
+                        { icons::section(way.section()) }{ way.section().title().say(lang) }
                     </Link>
                 }
             </nav>
             <nav class="tools" aria-label={TOOLS.say(lang)}>
                 <button type="button" class="quiet" title={SHARE.say(lang)} aria-label={SHARE.say(lang)} data-word={SHARE.say(lang)} aria-haspopup="dialog"
-                    disabled={!state.has_run_to_share()} onclick={on_click(act, Act::Dialog(Some(Dialog::Share)))}>
+                    disabled={!has_run_to_share} onclick={on_click(PageMessage::Dialog(Some(Dialog::Share)))}>
                     { icon(Icon::Share) }<span class="word">{ SHARE.say(lang) }</span>
                 </button>
-                <button type="button" class="quiet lang" lang={other.tag()} title={other.endonym()} onclick={on_click(act, Act::Lang(other))}>
+                <button type="button" class="quiet lang" lang={other.tag()} title={other.endonym()} onclick={on_click(PreferencesMessage::Lang(other))}>
                     <span class="long">{ other.endonym() }</span>
                     <span class="short" aria-hidden="true">{ other.sign() }</span>
                 </button>
-                <button type="button" class="quiet" data-word={THEME.say(lang)} title={theme.clone()} aria-label={theme} onclick={on_click(act, Act::NextTheme)}>
+                <button type="button" class="quiet" data-word={THEME.say(lang)} title={theme.clone()} aria-label={theme} onclick={on_click(PreferencesMessage::NextTheme)}>
                     { icon(Icon::Theme) }
                 </button>
                 <button type="button" class="quiet" aria-label={HELP_AND_KEYS.say(lang)} title={HELP_AND_KEYS.say(lang)} data-word={HELP.say(lang)} aria-haspopup="dialog"
-                    onclick={on_click(act, Act::Dialog(Some(Dialog::Keys)))}>
+                    onclick={on_click(PageMessage::Dialog(Some(Dialog::Keys)))}>
                     { icon(Icon::Help) }
                 </button>
             </nav>

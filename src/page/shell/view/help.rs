@@ -1,31 +1,24 @@
 //! Help: a picture of the page's loop, the legend, the glossary, the manual and the keys.
 
 use faultline_engine::words::stage::LEGEND;
-use faultline_engine::words::terms::{GLOSSARY_TITLE, NOT_MODELLED};
-use faultline_engine::words::{Lang, Text, terms};
+use faultline_engine::words::terms::{self, GLOSSARY_TITLE, NOT_MODELLED};
+use faultline_engine::words::{Lang, Text};
 use faultline_kernel::sorted;
 use faultline_protocols::glossary::Term;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::page::base::choices::Dialog;
+use crate::page::base::message::PageMessage;
 use crate::page::player::view::board::BoardProps;
-use crate::page::state::{Act, Dialog};
-use crate::page::widgets::on_click;
+use crate::page::widgets::context::on_click;
+use crate::page::widgets::manual::manual;
 
 pub(super) const HELP: Text = Text::new("Help", "帮助");
 const READING: Text = Text::new("Reading the pictures", "怎样看图");
 const FILTER: Text = Text::new("Find a term", "查找术语");
 const NO_TERM: Text = Text::new("No term has these letters.", "没有匹配的术语。");
 const MANUAL: Text = Text::new("The manual", "手册");
-const OPEN_MANUAL: Text = Text::new("Open the manual", "打开手册");
-const MANUAL_HAS: Text = Text::new(
-    "It has a tutorial, and covers classes, your own code and the command line.",
-    "入门教程和讲师的第一堂课有中文版；自己的代码、命令行等其余内容是英文的。",
-);
-const NO_MANUAL: Text = Text::new(
-    "This copy of the page has no manual. Its files are in the folder docs/ of Faultline’s source; begin with README.md.",
-    "这份页面没有附带手册。手册的文件在 Faultline 源码的 docs/ 目录里，请从 README.zh.md 读起。",
-);
 const TIMELINE_LEGEND: Text = Text::new(
     "Time runs to the right. A lane is a node, an arrow a message, and a number a key moment. Solid block: a fault. Dashed line: an expiry. Dashed bar: not settled yet. Red: wrong. ×3: a repeat. Grey column: folded steps. Press an arrow or a lane to go there and interfere.",
     "时间从左向右。每行是一个节点，箭头是消息，数字是关键时刻。实心色块：故障。竖虚线：过期。虚线框：尚未确定。红色：出错。×3：重复。灰色竖条：折叠的步骤。点击箭头或节点所在的行，即可跳到该处并注入故障。",
@@ -87,7 +80,7 @@ const STEPS: [[Text; 2]; 3] = [
     ],
 ];
 
-pub(super) fn help(BoardProps { run, lang, act }: &BoardProps) -> Html {
+pub(super) fn help(BoardProps { run, lang }: &BoardProps) -> Html {
     let lang = *lang;
     html! {
         <div class="help">
@@ -103,7 +96,7 @@ pub(super) fn help(BoardProps { run, lang, act }: &BoardProps) -> Html {
             <GlossaryList {lang} />
             <h3>{ MANUAL.say(lang) }</h3>
             { manual(lang) }
-            <button type="button" onclick={on_click(act, Act::Dialog(Some(Dialog::Limits)))}>{ NOT_MODELLED.say(lang) }</button>
+            <button type="button" onclick={on_click(PageMessage::Dialog(Some(Dialog::Limits)))}>{ NOT_MODELLED.say(lang) }</button>
             <h3>{ KEYS.say(lang) }</h3>
             <dl class="keys">
                 for (keys, what) in SHORTCUTS {
@@ -115,19 +108,6 @@ pub(super) fn help(BoardProps { run, lang, act }: &BoardProps) -> Html {
             </dl>
             <p class="gloss">{ concat!("Faultline ", env!("CARGO_PKG_VERSION")) }</p>
         </div>
-    }
-}
-
-/// Draws the link to the manual, or says where its files are.
-pub(crate) fn manual(lang: Lang) -> Html {
-    html! {
-        <p class="gloss manual">
-            if let Some(href) = manual_address(lang) {
-                <a {href} target="_blank">{ OPEN_MANUAL.say(lang) }</a><br />{ MANUAL_HAS.say(lang) }
-            } else {
-                { NO_MANUAL.say(lang) }
-            }
-        </p>
     }
 }
 
@@ -147,13 +127,6 @@ fn pictures() -> [Html; 3] {
         vec![path("fixed", "M6 29h108v18H6z"), lines(), path("right", "M95 38l4 4 9-9")],
     ]
     .map(Html::from_iter)
-}
-
-/// Returns the manual's address, if the site was built with one: `tools/hooks/manual` then writes a tag.
-fn manual_address(lang: Lang) -> Option<String> {
-    let page = cfg!(target_arch = "wasm32").then(gloo::utils::document)?;
-    let folder = page.query_selector("meta[name=manual]").ok()??.get_attribute("content")?;
-    Some(folder + if lang == Lang::Zh { "zh/index.html" } else { "index.html" })
 }
 
 #[derive(Properties, PartialEq)]

@@ -2,10 +2,13 @@
 
 use std::cell::RefCell;
 
-use crate::page::places::learn::film::FILMS;
-use crate::page::shell::route::Route;
+use crate::page::base::choices::DisplayMode;
+use crate::page::base::route::Route;
+use crate::page::player::film::FILMS;
+use crate::page::questions::comparison::compared;
+use crate::page::questions::why::asked_why;
 use crate::page::shell::saved::local_storage;
-use crate::page::state::{DisplayMode, State};
+use crate::page::shell::state::State;
 use crate::page::widgets::browser;
 
 #[derive(Clone, PartialEq)]
@@ -23,7 +26,7 @@ struct HistoryEntry {
 impl HistoryEntry {
     fn is_in_bar(&self) -> bool {
         browser::fragment() == self.fragment
-            && self.presents == (browser::guise() == DisplayMode::Presented)
+            && self.presents == (browser::mode() == DisplayMode::Presented)
     }
 
     fn write(&self, is_entry: bool) {
@@ -56,10 +59,10 @@ pub(crate) fn note(state: &State) {
     };
     let new = HistoryEntry {
         fragment: state.picture_address().unwrap_or_else(|| route.in_bar()),
-        compares: state.comparison.is_some(),
-        explains: state.asked_why().is_some(),
+        compares: compared(state.player()).is_some(),
+        explains: asked_why(state.player()).is_some(),
         route,
-        presents: state.guise == DisplayMode::Presented,
+        presents: state.cx.window.mode == DisplayMode::Presented,
         title,
     };
     let old = SHOWN.replace(Some(new.clone()));
@@ -71,9 +74,9 @@ pub(crate) fn note(state: &State) {
         && !local_storage::is_run_or_course_link(&browser::fragment())
     {
         // A presentation has one entry, so that Back leaves it.
-        let goes_on = old.presents && new.presents && old.route.place() == new.route.place();
+        let goes_on = old.presents && new.presents && old.route.section() == new.route.section();
         // An embedded page shares its history with the page around it.
-        let may_add = old.is_in_bar() && !goes_on && state.guise != DisplayMode::Embedded;
+        let may_add = old.is_in_bar() && !goes_on && state.cx.window.mode != DisplayMode::Embedded;
         let leaves_film = FILMS.iter().any(|film| old.route == Route::lesson(film.lesson))
             && old.route != new.route;
         new.write(

@@ -1,27 +1,24 @@
-//! The frame around a place's home. It restores the scroll position on return and after a reload.
+//! The frame around a section's home. It restores the scroll position on return and after a reload.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::page::places::learn::{self, repair, table};
-use crate::page::places::playground::{self, rush};
-use crate::page::places::teach::homework::view::student;
-use crate::page::places::{code, teach};
-use crate::page::shell::layer::Layer;
-use crate::page::shell::place::Place;
-use crate::page::shell::route::Route;
-use crate::page::state::{Act, State};
+use crate::page::base::route::Route;
+use crate::page::base::section::Section;
+use crate::page::player::run::Opener;
+use crate::page::sections::learn::repair;
+use crate::page::shell::state::State;
 use crate::page::widgets::browser;
 use crate::page::widgets::jump::jump_to;
 
-/// Draws the open place's home, unless the place shows the player.
+/// Draws the open section's home, unless the section shows the player.
 #[hook]
-pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
-    let (main, screen) = (use_node_ref(), state.screen);
-    let home =
-        if screen.is_home { state.route().without_part() } else { Route::Home(screen.place) };
+pub(super) fn use_home(state: &State) -> Html {
+    let (main, screen) = (use_node_ref(), (state.cx.section(), !state.shows_player()));
+    let (section, is_home) = screen;
+    let home = if is_home { state.route().without_part() } else { Route::Home(section) };
     let mut key = format!("faultline-scroll-{home}");
-    if home == Route::Home(Place::Learn) && state.follows_course() {
+    if home == Route::Home(Section::Learn) && state.run_screen().follows_course(&state.cx) {
         // Use a new key for each lesson, so that the map opens at the top, where the course's card is.
         key += state.run().lesson_state().map_or("", |lesson_state| lesson_state.lesson().id);
     }
@@ -39,10 +36,12 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
             }
             // Only the map has this section.
             if was_at_level.replace(is_at_level) {
-                jump_to(repair::view::SECTION);
+                jump_to(repair::view::links::SECTION);
             }
         }
     });
+    let has_table = matches!(home, Route::Table(_) | Route::Protocols(_))
+        || !is_home && matches!(state.run().opener, Some(Opener::Cell(_)));
     let onscroll = {
         let main = main.clone();
         move |_| {
@@ -54,30 +53,14 @@ pub(super) fn use_home(state: &State, act: &Callback<Act>) -> Html {
     };
     html! {
         <>
-            if screen.is_home {
+            if is_home {
                 <main key={home.to_string()} class="home" ref={main} tabindex="-1" aria-label={state.title()} {onscroll}>
-                    { content(state, act) }
+                    { state.open_section().view(&state.cx) }
                 </main>
             }
             // Keep a table's styles loaded while a cell's run is shown, so that the table has its
             // full height on return.
-            if state.tables.hides_home { <link rel="stylesheet" href="static/lab.css" /> }
+            if has_table { <link rel="stylesheet" href="static/lab.css" /> }
         </>
-    }
-}
-
-#[inline(never)]
-pub(crate) fn content(state: &State, act: &Callback<Act>) -> Html {
-    match (state.top_screen(), state.screen.place) {
-        (Layer::Table(_), _) if let Some(shown) = state.table() => {
-            table::view::screen(state, shown)
-        }
-        (Layer::Homework, _) => student::screen(state),
-        (Layer::Level(level), _) => repair::view::screen(state, level),
-        (Layer::RushHour, _) if let Some(shown) = &state.rush => rush::view::screen(state, shown),
-        (_, Place::Learn) => learn::view::home(state),
-        (_, Place::Playground) => playground::view::home(state, act),
-        (_, Place::Code(editor)) => code::view::home(editor, state, act),
-        (_, Place::Teach) => teach::view::home(state, act),
     }
 }

@@ -8,16 +8,19 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::page::shell::keys::{self, Focus};
-use crate::page::state::{Act, Dialog};
+use crate::page::base::message::{AnyMessage, PageMessage};
+use crate::page::player::PlayerMessage;
+use crate::page::shell::keys;
+use crate::page::shell::message::Message;
+use crate::page::widgets::context::send;
 use crate::page::widgets::focus::NEXT;
+use crate::page::widgets::keyboard::{Focus, PRESSING, focus_in};
 
 /// Listens for shortcuts on the whole document.
 #[hook]
-pub(crate) fn use_shortcuts(act: &Callback<Act>) {
-    use_effect_with(act.clone(), move |act| {
-        let act = act.clone();
-        let space = listen_for_space(act.clone());
+pub(crate) fn use_shortcuts() {
+    use_effect_with((), |()| {
+        let space = listen_for_space();
         let options = EventListenerOptions::enable_prevent_default();
         let document = gloo::utils::document();
         let listener =
@@ -45,7 +48,7 @@ pub(crate) fn use_shortcuts(act: &Callback<Act>) {
                 let key = focus.and_then(|focus| keys::meaning(&event.key(), focus));
                 if let Some(key) = key.filter(applies) {
                     event.prevent_default();
-                    act.emit(key);
+                    send(key);
                 } else if focus.is_some_and(Focus::leaves_digits)
                     && let Some(button) = button_of_key(&event.key())
                 {
@@ -56,23 +59,14 @@ pub(crate) fn use_shortcuts(act: &Callback<Act>) {
     });
 }
 
-/// Returns whether a symbol or digit key is meant for the page, rather than for a field, a dialog
-/// or the browser.
-pub(crate) fn is_shortcut(event: &KeyboardEvent) -> bool {
-    let focus = event
-        .target_dyn_into::<Element>()
-        .map_or(Some(Focus::default()), |element| focus_in(&element));
-    // Some keyboards type brackets with AltGr, which browsers report as Ctrl and Alt.
-    let is_modified = event.meta_key() || event.ctrl_key() && !event.alt_key();
-    !is_modified && focus.is_some_and(|focus| !focus.writing && !focus.clicking)
-}
-
 /// Returns whether a shortcut applies to the current screen. On a home or a map, the player's keys
 /// keep their browser defaults.
-fn applies(act: &Act) -> bool {
-    let screens = match act {
-        Act::NextLang | Act::NextTheme | Act::Dialog(Some(Dialog::Keys)) => return true,
-        Act::Escape | Act::Present | Act::Clicker { .. } | Act::Lesson { .. } => "main.home",
+fn applies(message: &AnyMessage) -> bool {
+    let screens = match Message::of(message) {
+        Some(Message::Preferences(_) | Message::Page(PageMessage::Dialog(_))) => return true,
+        Some(Message::Page(PageMessage::Escape | PageMessage::Present) | Message::Lesson(_)) => {
+            "main.home"
+        }
         _ => "main.home, main.weak-spots",
     };
     !matches!(gloo::utils::document().query_selector(screens), Ok(Some(_)))
@@ -97,7 +91,7 @@ fn button_of_key(key: &str) -> Option<HtmlElement> {
 
 /// Makes Space toggle playback even though a button has the focus. This applies if the button was
 /// clicked, or if the page focused it and the user is not navigating with Tab.
-fn listen_for_space(act: Callback<Act>) -> [EventListener; 2] {
+fn listen_for_space() -> [EventListener; 2] {
     let document = gloo::utils::document();
     let pressed = Rc::new(RefCell::new(None::<Element>));
     let button = |event: &Event| {
@@ -121,34 +115,17 @@ fn listen_for_space(act: Callback<Act>) -> [EventListener; 2] {
             pressed.borrow().as_ref() == Some(&button)
                 || button.has_attribute(NEXT) && !uses_tab.get()
         };
-        if key == " " && button(event).is_some_and(plays) && applies(&Act::TogglePlay) {
+        if key == " "
+            && button(event).is_some_and(plays)
+            && applies(&PlayerMessage::TogglePlay.into())
+        {
             event.prevent_default();
             event.stop_propagation();
-            act.emit(Act::TogglePlay);
+            send(PlayerMessage::TogglePlay);
         } else if key == "Tab" {
             pressed.take();
             uses_tab.set(true);
         }
     });
     [pointer, key]
-}
-
-/// The selector for elements that handle Space themselves when focused.
-const PRESSING: &str = "button, a, summary, select, input[type=radio], [role=button]";
-
-/// Classifies the focused element by the keys that it handles. Returns `None` in an open dialog,
-/// which has its own keys, except in a class's invitation.
-fn focus_in(element: &Element) -> Option<Focus> {
-    let is = |selector: &str| element.closest(selector).ok().flatten().is_some();
-    let invites = is("dialog:has(.invitation)");
-    // Check `[open]`, because a closed dialog stays in the document for a moment.
-    if is("dialog[open]") && !invites {
-        return None;
-    }
-    Some(Focus {
-        writing: is("textarea, code-area, input[type=text], input[type=search], [contenteditable]"),
-        moving: is("select, input:not([type=number], [type=checkbox]), [role=menu]"),
-        clicking: invites || is("input[type=number]"),
-        pressing: is(PRESSING),
-    })
 }

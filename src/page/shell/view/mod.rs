@@ -3,15 +3,16 @@
 pub mod app;
 pub(crate) mod bar;
 pub(crate) mod dialogs;
-pub(crate) mod export;
+pub(crate) mod focus;
 pub(crate) mod help;
 pub(super) mod history;
 pub(crate) mod home;
 pub(crate) mod keyboard;
+pub(crate) mod panes;
 pub(crate) mod panic;
 pub(crate) mod python;
-pub(crate) mod share;
-pub(crate) mod storage_warning;
+pub(crate) mod run_screen;
+pub(crate) mod speaker;
 mod store;
 pub(crate) mod texts;
 pub(crate) mod toast;
@@ -24,10 +25,11 @@ use faultline_engine::words::Lang;
 use faultline_protocols::program;
 use yew::Callback;
 
-use crate::page::places::teach::view::connection::is_trainer;
-use crate::page::shell::saved::local_storage;
-use crate::page::state::State;
+use super::saved::local_storage;
+use super::state::State;
+use crate::page::sections::teach::view::connection::is_trainer;
 use crate::page::widgets::busy;
+use crate::page::widgets::interpreters::load_language;
 
 thread_local! {
     /// The size of the stage's container on the first screen. The first player consumes this value;
@@ -43,7 +45,7 @@ pub fn start() {
         return warm_up::compute_first_drawing();
     }
     panic::install();
-    python::connect();
+    crate::interpreters::connect();
     local_storage::keep_when_left();
     // A trainer needs the connection to the class, which is in the program's second part.
     if local_storage::is_first_visit() && !is_trainer() {
@@ -71,7 +73,7 @@ fn load_and_begin(state: State) {
     };
     let go_on =
         move |is_loaded| if is_loaded { load_and_begin } else { begin }(local_storage::reopening(&state));
-    python::load_language(language, Callback::from(go_on));
+    load_language(language, Callback::from(go_on));
 }
 
 /// Measures the stage's container on the first screen.
@@ -92,7 +94,7 @@ fn begin(state: State) {
     let draw = move || {
         if let Some(root) = gloo::utils::document().get_element_by_id("page") {
             // Measure the skeleton's stage, so that the real stage can be drawn in the same frame.
-            FIRST_STAGE.set(first_stage(state.lang));
+            FIRST_STAGE.set(first_stage(state.cx.lang()));
             root.set_class_name("");
             root.set_text_content(None);
             let props = app::AppProps { state, size: (0, 0) };

@@ -9,8 +9,8 @@ use gloo::events::EventListener;
 use web_sys::{Document, Element};
 
 use crate::page::player::run::Run;
+use crate::page::player::scripts;
 use crate::page::shell::saved::local_storage;
-use crate::page::shell::scripts;
 
 thread_local! {
     /// The run that was last shown.

@@ -1,49 +1,18 @@
-//! Loads the interpreters or the parser of SQL when a program needs them.
-
-use std::cell::Cell;
-use std::rc::Rc;
+//! Loads the interpreter or the parser that the shown run has lacked.
 
 use faultline_protocols::program::{self, Language};
-use gloo::events::EventListener;
 use yew::prelude::*;
 
 use super::history;
-pub(crate) use crate::interpreters::connect;
-pub(crate) use crate::interpreters::sql_markers;
+use crate::page::base::message::PageMessage;
+use crate::page::base::notice::Notice;
 use crate::page::shell::saved::local_storage;
-use crate::page::state::Act;
-use crate::page::state::notice::Notice;
-use crate::page::widgets::browser::run_script;
-use crate::page::widgets::busy::{Activity, Busy};
-
-pub(super) fn load_language(language: Language, then: Callback<bool>) {
-    let [name, failed] = match language {
-        Language::Python => ["python", "no-python"],
-        Language::Sql => ["sql", "no-sql"],
-    };
-    let waiting = Rc::new(Cell::new(Some((then, Busy::with(Activity::Loading)))));
-    let then = Callback::from(move |loaded| {
-        if let Some((then, _busy)) = waiting.take() {
-            then.emit(loaded);
-        }
-    });
-    let once = |target: &web_sys::EventTarget, name, loaded| {
-        let then = then.clone();
-        EventListener::once(target, name, move |_| then.emit(loaded)).forget();
-    };
-    once(&gloo::utils::window(), name, true);
-    once(&gloo::utils::window(), failed, false);
-    // A module runs only once per URL, even if it failed, so the timestamp makes a retry possible.
-    match run_script(&format!("static/{name}.js?{}", js_sys::Date::now())) {
-        Ok(script) => once(&script, "error", false),
-        Err(_) => then.emit(false),
-    }
-}
+use crate::page::widgets::context::send;
+use crate::page::widgets::interpreters::load_language;
 
 /// Loads the interpreter if the shown run was played without it, and then replays the run.
 #[hook]
-pub fn use_python(act: &Callback<Act>) {
-    let act = act.clone();
+pub fn use_python() {
     use_effect_with(program::awaited(), move |awaited| {
         if let Some(language) = *awaited {
             let missing = if language == Language::Sql { Notice::NoSql } else { Notice::NoPython };
@@ -53,10 +22,10 @@ pub fn use_python(act: &Callback<Act>) {
                     if loaded && language == Language::Sql {
                         program::note_awaited(language, false);
                     }
-                    act.emit(if loaded {
-                        Act::PlayAgain
+                    send(if loaded {
+                        PageMessage::PlayAgain
                     } else {
-                        Act::Notice(Some(missing.clone()))
+                        PageMessage::Notice(Some(missing.clone()))
                     });
                     // The run is now complete and saved, so its link can be removed from the address bar.
                     if loaded && local_storage::keep_changes() {
@@ -66,18 +35,4 @@ pub fn use_python(act: &Callback<Act>) {
             );
         }
     });
-}
-
-/// Loads a language's interpreter or parser. The returned state is `None` while loading, and then
-/// says whether loading succeeded. Set the state to `None` to retry.
-#[hook]
-pub(crate) fn use_loaded(language: Option<Language>) -> UseStateHandle<Option<bool>> {
-    let loaded = use_state(|| language.is_none_or(Language::is_loaded).then_some(true));
-    let set = loaded.setter();
-    use_effect_with(loaded.is_none(), move |is_wanted| {
-        if *is_wanted && let Some(language) = language {
-            load_language(language, Callback::from(move |is_there| set.set(Some(is_there))));
-        }
-    });
-    loaded
 }

@@ -8,14 +8,16 @@ use std::rc::Rc;
 use faultline_lessons::scripts;
 use yew::prelude::*;
 
+use super::speaker::open_window;
 use super::texts::{are_awaited_by, use_texts};
 use super::{history, panic};
-use crate::page::places::teach::view::speaker::open_window;
+use crate::page::base::message::{AnyMessage, PageMessage, StorageMessage};
+use crate::page::base::notice::Notice;
+use crate::page::player::PlayerMessage;
+use crate::page::shell::message::Message;
 use crate::page::shell::saved::local_storage;
-use crate::page::state::message::Message;
-use crate::page::state::notice::Notice;
-use crate::page::state::{Act, State};
-use crate::page::widgets::context::Shell;
+use crate::page::shell::state::State;
+use crate::page::widgets::context::connect;
 use crate::page::widgets::{browser, busy};
 
 struct StateStore {
@@ -28,9 +30,9 @@ impl StateStore {
     fn dispatch(&mut self, message: Message) {
         let state = Rc::make_mut(&mut self.state);
         let before = state.kept_parts();
-        state.playback.now_ms = js_sys::Date::now();
-        state.teach.today = browser::today();
-        state.notice.take_if(|notice| *notice == Notice::NoLessons && scripts::are_loaded());
+        state.cx.window.now_ms = js_sys::Date::now();
+        state.cx.window.today = browser::today();
+        state.cx.notice.take_if(|notice| *notice == Notice::NoLessons && scripts::are_loaded());
         for message in std::mem::take(&mut self.waiting).into_iter().chain([message]) {
             if are_awaited_by(&message, state) {
                 self.waiting.push(message);
@@ -48,9 +50,9 @@ impl StateStore {
     /// Lets the storage work on the state. Returns whether the page has to be drawn again.
     fn lend(&mut self, work: &mut dyn FnMut(&mut State)) -> bool {
         let state = Rc::make_mut(&mut self.state);
-        let before = (state.kept_parts(), state.progress.is_unsaved);
+        let before = (state.kept_parts(), state.cx.progress.is_unsaved);
         work(state);
-        let has_changed = before != (state.kept_parts(), state.progress.is_unsaved);
+        let has_changed = before != (state.kept_parts(), state.cx.progress.is_unsaved);
         if has_changed {
             history::note(state);
         }
@@ -58,9 +60,9 @@ impl StateStore {
     }
 }
 
-/// Returns the current state, and the context through which components change it.
+/// Returns the current state, and receives the messages that change it.
 #[hook]
-pub(super) fn use_store(first: &State) -> (Rc<State>, Shell) {
+pub(super) fn use_store(first: &State) -> Rc<State> {
     let store = use_mut_ref(|| StateStore { state: Rc::new(first.clone()), waiting: Vec::new() });
     let (state, waiting) = (Rc::clone(&store.borrow().state), store.borrow().waiting.len());
     let redraw = use_force_update();
@@ -75,18 +77,26 @@ pub(super) fn use_store(first: &State) -> (Rc<State>, Shell) {
         })));
         || local_storage::attach(None)
     });
-    let send = use_callback((), move |message: Message, ()| {
-        if matches!(message, Message::Act(Act::Speak)) {
-            open_window();
-        }
-        if !matches!(message, Message::Act(Act::Tick)) {
-            busy::until_drawn();
-        }
-        store.borrow_mut().dispatch(message);
-        redraw.force_update();
+    use_memo((), move |()| {
+        connect(Callback::from(move |sent: AnyMessage| {
+            match sent.get() {
+                Some(StorageMessage::Save) => _ = local_storage::keep_changes(),
+                Some(StorageMessage::WriteProgressFile(take)) => {
+                    take(local_storage::progress_file())
+                }
+                None => {}
+            }
+            let Some(message) = Message::of(&sent) else { return };
+            if matches!(message, Message::Page(PageMessage::Speak)) {
+                open_window();
+            }
+            if !matches!(message, Message::Player(PlayerMessage::Tick)) {
+                busy::until_drawn();
+            }
+            store.borrow_mut().dispatch(message);
+            redraw.force_update();
+        }));
     });
-    let act = use_callback(send.clone(), |act: Act, send| send.emit(Message::Act(act)));
-    use_texts(waiting, &act);
-    let shell = Shell { lang: state.lang, send, act };
-    (state, shell)
+    use_texts(waiting);
+    state
 }

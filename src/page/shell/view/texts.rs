@@ -9,25 +9,18 @@ use faultline_engine::words::terms;
 use faultline_lessons::{drafts, levels, listings, mistakes, scripts};
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::Response;
 use yew::prelude::*;
 
-use crate::page::state::message::Message;
-use crate::page::state::notice::Notice;
-use crate::page::state::{Act, State};
+use crate::page::base::message::{AnyMessage, PageMessage};
+use crate::page::base::notice::Notice;
+use crate::page::player::PlayerMessage;
+use crate::page::player::preferences::PreferencesMessage;
+use crate::page::sections::lesson::LessonMessage;
+use crate::page::shell::message::Message;
+use crate::page::shell::state::State;
+use crate::page::widgets::browser::fetch;
 use crate::page::widgets::busy;
-
-/// Starts fetching a file relative to the page immediately, and returns a future of its text.
-pub(crate) fn fetch(address: &str) -> impl Future<Output = Result<String, JsValue>> + use<> {
-    let asked = gloo::utils::window().fetch_with_str(address);
-    async {
-        let response: Response = asked.await?.dyn_into()?;
-        if !response.ok() {
-            return Err(JsValue::UNDEFINED);
-        }
-        Ok(response.text()?.await?.as_string().unwrap_or_default())
-    }
-}
+use crate::page::widgets::context::{send, sender};
 
 /// Asks `static/second-part.js` for the program's second part. The promise gives `false` if that has failed. Returns
 /// `None` if the program is one file.
@@ -63,41 +56,48 @@ pub(crate) fn load(then: Callback<bool>) {
 ///
 /// `tests/page/profile.mjs` must do everything that does not wait, so that its code is in the program's first part.
 pub(super) fn are_awaited_by(message: &Message, state: &State) -> bool {
-    let act = match message {
-        Message::Act(act) => act,
-        Message::Hold(_) | Message::Hidden(_) => return false,
-        _ => return !scripts::are_loaded(),
+    use PlayerMessage::{
+        Back, Hold, Rest, Scrub, Seek, Step, Tick, ToEnd, ToStart, TogglePlay, ToggleWholeRun,
     };
-    match act {
+    use PreferencesMessage::{Lang, NextLang, NextTheme, Speed};
+    match message {
         _ if scripts::are_loaded() => false,
-        Act::Lesson { .. } => !state.is_at_prologue(),
-        Act::Tick | Act::Rest | Act::Seek(_) | Act::Drag(_) | Act::Step | Act::Back => false,
-        Act::ToStart | Act::ToEnd | Act::Speed(_) | Act::Fit => false,
-        Act::TogglePlay | Act::Lang(_) | Act::NextLang | Act::NextTheme | Act::Notice(_) => false,
+        Message::Lesson(LessonMessage::Turn { .. }) => !state.run().is_at_prologue(),
+        Message::Player(
+            Tick | Rest | Seek(_) | Scrub(_) | Step | Back | ToStart | ToEnd | TogglePlay
+            | ToggleWholeRun | Hold(_),
+        )
+        | Message::Preferences(Speed(_) | Lang(_) | NextLang | NextTheme)
+        | Message::Page(PageMessage::Notice(_) | PageMessage::Hidden(_)) => false,
         _ => true,
     }
 }
 
 /// Loads the texts after startup, and retries whenever another message is queued for them.
 #[hook]
-pub(super) fn use_texts(waiting: usize, act: &Callback<Act>) {
-    use_effect_with((waiting, act.clone()), |(waiting, act)| {
-        let tell = if *waiting > 0 { resume(act) } else { Callback::noop() };
+pub(super) fn use_texts(waiting: usize) {
+    use_effect_with(waiting, |waiting| {
+        let tell = if *waiting > 0 { resume() } else { Callback::noop() };
         if scripts::are_loaded() { tell.emit(true) } else { load(tell) }
     });
 }
 
-/// Handles "Try again" without a reload, which would lose the queued acts and, when offline, the page itself.
-pub(super) fn retry(act: &Callback<Act>) -> Callback<MouseEvent> {
-    let act = act.clone();
+/// Handles "Try again" without a reload, which would lose the queued messages and, when offline, the page itself.
+pub(super) fn retry() -> Callback<MouseEvent> {
     Callback::from(move |_| {
-        act.emit(Act::Notice(None));
-        load(resume(&act));
+        send(PageMessage::Notice(None));
+        load(resume());
     })
 }
 
-/// Returns the callback for the end of loading. On success it sends `Act::Rest`, because any act
+/// Returns the callback for the end of loading. On success it sends `PlayerMessage::Rest`, because any message
 /// flushes the queue. On failure it shows a notice.
-fn resume(act: &Callback<Act>) -> Callback<bool> {
-    act.reform(|is_loaded| if is_loaded { Act::Rest } else { Act::Notice(Some(Notice::NoLessons)) })
+fn resume() -> Callback<bool> {
+    sender(|is_loaded| {
+        if is_loaded {
+            AnyMessage::from(PlayerMessage::Rest)
+        } else {
+            PageMessage::Notice(Some(Notice::NoLessons)).into()
+        }
+    })
 }

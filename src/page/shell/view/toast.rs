@@ -6,15 +6,16 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::texts;
-use crate::page::player::say;
-use crate::page::player::say::BEGIN_AGAIN;
-use crate::page::shell::progress::view::unsaved;
-use crate::page::state::notice::Notice;
-use crate::page::state::{Act, PlayAct, State};
+use crate::page::base::message::PageMessage;
+use crate::page::base::notice::Notice;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::player::say::{self, BEGIN_AGAIN};
+use crate::page::sections::progress::view::unsaved;
+use crate::page::shell::state::State;
+use crate::page::widgets::context::{on_click, send};
 use crate::page::widgets::icons::{Icon, endless, icon, information};
-use crate::page::widgets::on_click;
+use crate::page::widgets::interpreters::TRY_AGAIN;
 
-pub(crate) const TRY_AGAIN: Text = Text::new("Try again", "重试");
 const UNDO: Text = Text::new("Undo", "撤销");
 const DISMISS: Text = Text::new("Dismiss", "知道了");
 
@@ -22,11 +23,10 @@ const DISMISS: Text = Text::new("Dismiss", "知道了");
 const NEWS_MS: u32 = 6_000;
 
 #[hook]
-pub fn use_news(notice: &Option<Notice>, act: &Callback<Act>) {
-    use_effect_with((notice.clone(), act.clone()), |(notice, act)| {
+pub fn use_news(notice: &Option<Notice>) {
+    use_effect_with(notice.clone(), |notice| {
         let news = notice.as_ref().is_some_and(Notice::is_news);
-        let act = act.clone();
-        let timer = news.then(|| Timeout::new(NEWS_MS, move || act.emit(Act::Notice(None))));
+        let timer = news.then(|| Timeout::new(NEWS_MS, move || send(PageMessage::Notice(None))));
         move || drop(timer)
     });
 }
@@ -44,25 +44,25 @@ fn look(notice: &Notice) -> (&'static str, Html) {
 }
 
 /// Draws the current notice. The container is always in the page, so that screen readers announce new notices.
-pub(crate) fn toast(state: &State, names: &[String], act: &Callback<Act>) -> Html {
-    let (notice, lang) = (&state.notice, state.lang);
+pub(crate) fn toast(state: &State, names: &[String]) -> Html {
+    let (notice, lang) = (&state.cx.notice, state.cx.lang());
     html! {
         <div class="toasts" role="status" aria-live="polite">
-            { unsaved(state) }
+            { unsaved(&state.cx) }
             if let Some((notice, (class, sign))) = notice.as_ref().map(|notice| (notice, look(notice))) {
                 <div class={classes!("toast", class)}>
                     { sign }
                     <p>{ say::notice(lang, names, notice) }</p>
                     if let Notice::Deleted(_, at) = notice {
-                        <button type="button" onclick={on_click(act, Act::Undelete(*at))}>{ UNDO.say(lang) }</button>
+                        <button type="button" onclick={on_click(PageMessage::Undelete(*at))}>{ UNDO.say(lang) }</button>
                     } else if *notice == Notice::NoLessons {
-                        <button type="button" onclick={texts::retry(act)}>{ TRY_AGAIN.say(lang) }</button>
+                        <button type="button" onclick={texts::retry()}>{ TRY_AGAIN.say(lang) }</button>
                     } else if matches!(notice, Notice::Ended(PlayError::TooLong | PlayError::TooManyMessages)) {
-                        <button type="button" onclick={on_click(act, Act::Play(PlayAct::BeginAgain))}>{ BEGIN_AGAIN.say(lang) }</button>
+                        <button type="button" onclick={on_click(FreePlayMessage::BeginAgain)}>{ BEGIN_AGAIN.say(lang) }</button>
                     } else if matches!(notice, Notice::NoPython | Notice::NoSql) {
                         <button type="button" onclick={|_| drop(gloo::utils::window().location().reload())}>{ TRY_AGAIN.say(lang) }</button>
                     }
-                    <button type="button" class="quiet" aria-label={DISMISS.say(lang)} onclick={on_click(act, Act::Notice(None))}>
+                    <button type="button" class="quiet" aria-label={DISMISS.say(lang)} onclick={on_click(PageMessage::Notice(None))}>
                         { icon(Icon::Close) }
                     </button>
                 </div>

@@ -13,13 +13,13 @@ use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::bar::header;
+use super::run_screen::story;
 use super::{begin, begin_with_texts, first_stage};
 use crate::page::player::view::board::{BoardProps, board};
-use crate::page::player::view::player::story;
 use crate::page::player::view::stage::stage_place;
 use crate::page::player::view::transport::transport;
 use crate::page::shell::saved::local_storage;
-use crate::page::state::State;
+use crate::page::shell::state::State;
 
 /// Width and height of the stage that the worker computes. Other sizes call nearly the same functions.
 const ANY_SIZE: (f64, f64) = (1000.0, 400.0);
@@ -27,7 +27,7 @@ const ANY_SIZE: (f64, f64) = (1000.0, 400.0);
 /// Computes the parts of the first render that need no document, and discards the results.
 pub(super) fn compute_first_drawing() {
     let state = State::new(Lang::En, false);
-    let (run, lang) = (state.run().look(), state.lang);
+    let (run, lang) = (state.run().look(), state.cx.lang());
     let mut survey = StageNeeds::of(&run, lang);
     let moment = StageState::of(&run, &mut survey);
     let layout = Layout::of(&survey.cast, ANY_SIZE);
@@ -74,16 +74,23 @@ fn Unseen(props: &UnseenProps) -> Html {
 }
 
 fn panels(state: &State) -> Html {
-    let (lang, act) = (state.lang, Callback::noop());
-    let facts = BoardProps { run: state.run().clone(), lang, act: act.clone() };
+    let lang = state.cx.lang();
+    let facts = BoardProps { run: state.run().clone(), lang };
     Html::from_iter([
         board(&facts),
-        transport(state, &act),
-        header(state, &act),
-        story(state, &act),
+        transport(state.player(), &state.cx, false),
+        header(state),
+        story(state),
     ])
 }
 
 fn stage(state: &State) -> Html {
-    stage_place(state, &Callback::noop(), &NodeRef::default(), first_stage(state.lang))
+    stage_place(
+        state.player(),
+        &state.cx,
+        &NodeRef::default(),
+        first_stage(state.cx.lang()),
+        false,
+        Html::default(),
+    )
 }

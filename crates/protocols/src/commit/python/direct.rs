@@ -13,13 +13,13 @@ use crate::program::call::Need;
 use crate::program::transfer::{
     DurableLog, MOST_CALLS, Operation, TransferCall, draw, gap_of, request, too_many_calls,
 };
-use crate::program::{Ending, Place, Program};
+use crate::program::{Ending, Program, Suspended};
 
 /// A program with its log and the keys of both banks. A key's owner is an index into `series`.
 pub(super) struct DirectService<'p> {
     program: &'p Program,
     series: &'p [SeriesTransfer],
-    place: Arc<Place>,
+    place: Arc<Suspended>,
     log: DurableLog,
     banks: [Keys; 2],
     /// The number of random values drawn.

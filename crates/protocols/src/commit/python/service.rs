@@ -18,7 +18,7 @@ use crate::program::call::{Need, Start};
 use crate::program::transfer::{
     self, DurableLog, LogRecord, MOST_CALLS, Operation, TIMEOUT, TransferCall,
 };
-use crate::program::{Ending, Place, Program, gap};
+use crate::program::{Ending, Program, Suspended, gap};
 use crate::wording::Phrase;
 use crate::{Glance, Row};
 
@@ -44,7 +44,7 @@ pub(super) struct TransferService {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct ServiceMemory {
-    pub place: Arc<Place>,
+    pub place: Arc<Suspended>,
     banks: Connection,
     /// The program's calls since the attempt began, or since its last time-out.
     calls: u8,

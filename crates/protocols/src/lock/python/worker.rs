@@ -25,7 +25,7 @@ use crate::lock::{ORDER, cards, event, worker_letter};
 use crate::program::answers::from_bank;
 use crate::program::call::{Api, BankRequest, Channel, Event, Need, Start};
 use crate::program::settings::HIDDEN_CLOCK;
-use crate::program::{Ending, Place, Program};
+use crate::program::{Ending, Program, Suspended};
 
 /// The maximum number of calls in one step. A program that reads the clock this often is busy-waiting, and time does
 /// not pass within a step.
@@ -63,7 +63,7 @@ pub(super) struct Worker {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Memory {
-    place: Arc<Place>,
+    place: Arc<Suspended>,
     channels: Channels,
     /// The latest order, and the gateway that has asked for it.
     order: (PaymentId, NodeId),
@@ -419,6 +419,6 @@ fn releases_lock(request: &redis::Request) -> bool {
     }
 }
 
-fn rule_of(place: &Place) -> Rule {
+fn rule_of(place: &Suspended) -> Rule {
     place.rule().unwrap_or(Rule("pay"))
 }

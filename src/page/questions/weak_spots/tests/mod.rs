@@ -1,9 +1,8 @@
 mod my_fault;
 
-use faultline_engine::catalog;
 use faultline_engine::explain::weak_spots::{MOST_MAPPED, Reduction, SpotOutcome};
 use faultline_engine::link::End;
-use faultline_engine::{Script, Timeline};
+use faultline_engine::{Script, Timeline, catalog};
 use faultline_kernel::Span;
 use faultline_lab::Runner;
 use faultline_lab::weak_spots::words;
@@ -14,10 +13,13 @@ use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 
 use super::*;
-use crate::page::places::playground;
-use crate::page::shell::scripts;
-use crate::page::state::message::Message;
-use crate::page::state::{Act, LabAct, OpenRun};
+use crate::page::base::message::{AnyMessage, PageMessage};
+use crate::page::base::route::protocol_id;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::player::preferences::PreferencesMessage;
+use crate::page::player::{PlayerMessage, scripts};
+use crate::page::sections::lesson::LessonMessage;
+use crate::page::shell::state::State;
 
 /// The page and its worker, which paints the marks. Only [`Visitor::wait`] lets it judge the fixes.
 struct Visitor(State);
@@ -25,55 +27,49 @@ struct Visitor(State);
 impl Visitor {
     fn at(address: &str) -> Visitor {
         let mut visitor = Visitor(State::new(Lang::En, true));
-        visitor.act(Act::Follow(address.into()));
+        visitor.send(PageMessage::Follow(address.into()));
         visitor
     }
 
     fn with_script(script: &str) -> Visitor {
         let mut visitor = Visitor::at("playground");
-        visitor.act(Act::Open(OpenRun(scripts::open(Lang::En, script).unwrap().0)));
-        visitor.press(SpotsMessage::Open);
+        visitor.send(PlayerMessage::Open(Box::new(scripts::open(Lang::En, script).unwrap().0)));
+        visitor.send(SpotsMessage::Open);
         visitor
     }
 
-    fn send(&mut self, message: Message) {
-        let asked = self.0.weak_spots.number;
-        self.0.update(message);
-        if self.0.weak_spots.number != asked {
+    fn send(&mut self, message: impl Into<AnyMessage>) {
+        let asked = self.0.cx.jobs.request(Topic::Spots);
+        self.0.send(message);
+        if self.0.cx.jobs.request(Topic::Spots) != asked && self.0.player().has_panel::<ShownMap>()
+        {
             self.work_until(|map| map.is_painted);
         }
     }
 
     fn wait(&mut self) {
-        self.0.repaint_weak_spots();
+        let (player, cx) = self.0.player_mut();
+        repaint_weak_spots(player, cx);
         self.work_until(|map| map.is_done);
     }
 
     fn work_until(&mut self, is_ready: fn(&SpotMap) -> bool) {
         let (mut worker, now) = (Runner::default(), std::cell::Cell::new(0.0));
-        assert_eq!(worker.ask(self.0.weak_spots.request.as_ref().unwrap()), None);
+        assert_eq!(worker.ask(self.0.cx.jobs.request(Topic::Spots).as_ref().unwrap()), None);
         while !is_ready(&self.shown().map) && worker.is_busy() {
             let Some(report) = worker.work(|| now.replace(now.get() + 10.0)) else { continue };
             let before = self.shown().map;
-            self.0.act(Act::Lab(LabAct::Answered(report)));
+            self.0.send(PageMessage::Worker(Some(report)));
             assert!(before != self.shown().map, "a report without news");
         }
     }
 
-    fn act(&mut self, act: Act) {
-        self.send(Message::Act(act));
-    }
-
-    fn press(&mut self, message: SpotsMessage) {
-        self.send(Message::WeakSpots(message));
-    }
-
     fn shown(&self) -> ShownMap {
-        self.0.weak_spots.shown.clone().expect("a map")
+        ShownMap::clone(&self.0.player().panel().expect("a map"))
     }
 
     fn finding(&self) -> String {
-        words::finding(self.0.lang, &self.shown().plan, &self.shown().map)
+        words::finding(self.0.cx.lang(), &self.shown().plan, &self.shown().map)
     }
 
     /// Replays the shown run from its script to the end, as the recipient of a link would.
@@ -85,24 +81,25 @@ impl Visitor {
 }
 
 const WINDOW: &str = "Pause worker-a after steps 4 to 6: Order 42 charged twice.";
-const NEXT: Act = Act::Clicker { onward: true };
+const NEXT: LessonMessage = LessonMessage::Clicker { onward: true };
 
 #[test]
 fn a_clicker_finds_the_window_and_falls_into_it_and_undo_returns() {
     let mut visitor = Visitor::at("playground/lock/redis/weak-spots");
     assert_eq!(visitor.finding(), "No harm found in 36 runs, thanks to “Fencing tokens: on”.");
-    visitor.act(NEXT);
+    visitor.send(NEXT);
     assert_eq!(visitor.finding(), WINDOW);
-    for back in [NEXT, Act::Play(PlayAct::Undo), Act::Follow(visitor.0.route().to_string())] {
-        visitor.act(NEXT);
+    let address = PageMessage::Follow(visitor.0.route().to_string());
+    for back in [AnyMessage::from(NEXT), FreePlayMessage::Undo.into(), address.into()] {
+        visitor.send(NEXT);
         assert_eq!(visitor.0.run().look().world().books().payments[0].times(), 2);
-        visitor.act(back);
+        visitor.send(back);
         assert_eq!(
             (&*visitor.finding(), visitor.shown().plan.baseline.lacks),
             (WINDOW, Reduction::Nothing)
         );
     }
-    visitor.act(Act::NextLang);
+    visitor.send(PreferencesMessage::NextLang);
     assert!(visitor.finding().contains("让 worker-a 暂停"));
 }
 
@@ -111,14 +108,14 @@ fn harmless_faults_stay_in_every_run_and_in_the_link() {
     let mut visitor = Visitor::with_script(
         "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 7 steps\ndelay worker-a -> bank 1s",
     );
-    visitor.press(SpotsMessage::Try(SpotFault::Pause(Span::s(40))));
+    visitor.send(SpotsMessage::Try(SpotFault::Pause(Span::s(40))));
     let shown = visitor.shown();
     assert!(words::premise(Lang::En, &shown.plan).contains("one more"));
     let run = visitor.0.run().look().clone();
     let link =
         scripts::link(&scripts::text(&run), None, &End::of(&run)).unwrap() + &shown.link_tail();
     assert_eq!(Visitor::at(&link).shown().map, shown.map);
-    visitor.act(NEXT);
+    visitor.send(NEXT);
     let script = scripts::whole(&visitor.ending());
     assert!(
         script.contains("pause worker-a 40s") && script.contains("delay worker-a -> bank"),
@@ -129,9 +126,9 @@ fn harmless_faults_stay_in_every_run_and_in_the_link() {
 #[test]
 fn a_lesson_brings_its_fixes() {
     let mut visitor = Visitor::at("learn/the-lock-that-expired/advice");
-    visitor.press(SpotsMessage::Open);
+    visitor.send(SpotsMessage::Open);
     assert_eq!(words::fix(Lang::En, &visitor.shown().plan, 1).0, "Make the lease longer");
-    visitor.press(SpotsMessage::Fix(0));
+    visitor.send(SpotsMessage::Fix(0));
     assert_eq!(visitor.finding(), WINDOW);
 }
 
@@ -166,10 +163,10 @@ fn a_long_run_is_mapped_around_its_playhead() {
 fn an_opened_run_has_the_outcome_that_was_painted() {
     let (mut rng, mut seen) = (Pcg32::seed_from_u64(1), Vec::new());
     for entry in sweep(catalog::all()).take(by_tier(2, usize::MAX)) {
-        let mut visitor = Visitor::at(&format!("playground/{}/weak-spots", playground::id(entry)));
+        let mut visitor = Visitor::at(&format!("playground/{}/weak-spots", protocol_id(entry)));
         for round in 0..4 {
             if round == 2 {
-                visitor.press(SpotsMessage::Try(
+                visitor.send(SpotsMessage::Try(
                     visitor.shown().plan.faults()[[0, 1, 2, 3, 4, 6, 7][rng.random_range(0..7)]],
                 ));
             }
@@ -185,7 +182,7 @@ fn an_opened_run_has_the_outcome_that_was_painted() {
             marks.retain(|(_, mark)| round % 2 == 0 || Some(mark.outcome) == worst);
             let (row, mark) = marks[rng.random_range(0..marks.len())];
             let mut watcher = Visitor(visitor.0.clone());
-            watcher.press(SpotsMessage::Watch(row, mark.spot));
+            watcher.send(SpotsMessage::Watch(row, mark.spot));
             let run = watcher.ending();
             let broken: Vec<_> = run.broken().into_iter().map(|(law, _)| law).collect();
             let is_as_painted = match mark.outcome {

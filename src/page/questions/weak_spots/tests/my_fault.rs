@@ -62,7 +62,7 @@ fn a_crash_that_strands_a_race_is_mapped_in_place_of_the_race() {
             (SpotFault::CrashForGood, SpotOutcome::Stuck)
         );
         assert!(visitor.finding().starts_with("Crash database after"), "{}", visitor.finding());
-        visitor.press(SpotsMessage::Try(SpotFault::SecondRequest));
+        visitor.send(SpotsMessage::Try(SpotFault::SecondRequest));
         assert_eq!(visitor.my_outcome(), SpotOutcome::Harm);
     }
 }
@@ -70,7 +70,7 @@ fn a_crash_that_strands_a_race_is_mapped_in_place_of_the_race() {
 #[test]
 fn a_longer_lease_is_neutral_until_a_longer_pause_refutes_it_and_its_row_opens_that_run() {
     let mut visitor = Visitor::at("learn/the-lock-that-expired/damage");
-    visitor.press(SpotsMessage::Open);
+    visitor.send(SpotsMessage::Open);
     assert_eq!(visitor.my_outcome(), SpotOutcome::Harm);
     assert_eq!(visitor.fix_text(0), "closes this window · Trying to break it…");
     visitor.wait();
@@ -78,15 +78,15 @@ fn a_longer_lease_is_neutral_until_a_longer_pause_refutes_it_and_its_row_opens_t
         visitor.fix_text(0),
         "closes this window · The search breaks it with a pause of 90 s: order charged twice."
     );
-    visitor.press(SpotsMessage::Fix(0));
-    assert!(visitor.0.watched_fix().unwrap().0.contains("lease"));
+    visitor.send(SpotsMessage::Fix(0));
+    assert!(watched_fix(visitor.0.player(), &visitor.0.cx).unwrap().0.contains("lease"));
     assert_eq!(visitor.ending().world().books().payments[0].times(), 2);
     assert!(scripts::whole(&visitor.ending()).contains("pause worker-a 90s"));
-    visitor.act(Act::Play(PlayAct::Undo));
+    visitor.send(FreePlayMessage::Undo);
     assert_eq!(visitor.finding(), WINDOW);
-    visitor.press(SpotsMessage::Fix(1));
+    visitor.send(SpotsMessage::Fix(1));
     assert!(
-        visitor.0.weak_spots.shown.is_none()
+        visitor.0.player().panel::<ShownMap>().is_none()
             && scripts::whole(&visitor.ending()).contains("watchdog on")
     );
 }
@@ -105,11 +105,11 @@ fn a_length_is_read_as_people_type_it() {
 fn the_map_opens_on_the_harm_of_every_first_suggestion() {
     let mut harmful = 0;
     for entry in catalog::all() {
-        let mut visitor = Visitor::at(&format!("playground/{}", playground::id(entry)));
-        visitor.act(Act::Play(PlayAct::Approach(0)));
+        let mut visitor = Visitor::at(&format!("playground/{}", protocol_id(entry)));
+        visitor.send(FreePlayMessage::Approach(0));
         let run = visitor.ending();
         let Some((outcome, law)) = SpotOutcome::harm_of(&run) else { continue };
-        visitor.press(SpotsMessage::Open);
+        visitor.send(SpotsMessage::Open);
         let ShownMap { plan, map, .. } = visitor.shown();
         harmful += 1;
         assert_eq!(map.harm(&plan), Some(outcome), "{}", entry.id);
@@ -181,10 +181,10 @@ fn no_refuted_fix_of_a_lesson_is_green_and_its_cure_is_green_or_names_what_remai
 #[test]
 fn undo_returns_to_the_map_of_the_chosen_suggestion() {
     let mut visitor = Visitor::at("playground/lock/redis");
-    visitor.act(Act::Play(PlayAct::Approach(0)));
-    visitor.press(SpotsMessage::Open);
-    visitor.act(NEXT);
-    assert_eq!(visitor.0.watched_fix(), None);
-    visitor.act(Act::Play(PlayAct::Undo));
+    visitor.send(FreePlayMessage::Approach(0));
+    visitor.send(SpotsMessage::Open);
+    visitor.send(NEXT);
+    assert_eq!(watched_fix(visitor.0.player(), &visitor.0.cx), None);
+    visitor.send(FreePlayMessage::Undo);
     assert_eq!(visitor.my_outcome(), SpotOutcome::Harm);
 }

@@ -8,13 +8,13 @@ use std::sync::Arc;
 use faultline_lessons::{Bookmark, LessonState, Side, released};
 use serde::Deserialize;
 
-use super::format::{Preferences, Record, SavedRecipe, Session};
+use super::format::{Record, SavedPreferences, SavedRecipe, Session};
 use super::run::SavedLesson;
 use crate::page::player::inspect::InspectTab;
 
 /// A saved lesson of any release: it has a bookmark, or the numbers of [`released::bookmark`].
 #[derive(Deserialize)]
-pub(super) struct AnyLesson {
+pub(crate) struct AnyLesson {
     id: String,
     bookmark: Option<Bookmark>,
     #[serde(default)]
@@ -33,17 +33,17 @@ impl From<AnyLesson> for SavedLesson {
     }
 }
 
-impl Preferences {
+impl SavedPreferences {
     /// Opens Inspect at the last of the panels that were open side by side.
-    pub(super) fn with_inspect_tab(&self) -> Preferences {
+    pub(super) fn with_inspect_tab(&self) -> SavedPreferences {
         let last = self.tabs.iter().rev().find_map(|name| match name.as_str() {
             "steps" => Some(InspectTab::Steps),
             "laws" => Some(InspectTab::Laws),
             "node" => Some(InspectTab::Node),
             _ => None,
         });
-        Preferences {
-            inspect_tab: Some(self.inspect_tab.flatten().or(last)),
+        SavedPreferences {
+            inspect_tab: self.inspect_tab.or(last),
             shows_tools: self.shows_tools.or(Some(!self.tabs.is_empty())),
             ..self.clone()
         }

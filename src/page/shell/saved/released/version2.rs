@@ -6,13 +6,14 @@ use faultline_engine::Script;
 use faultline_engine::words::Lang;
 
 use super::fields::Reader;
+use crate::page::base::choices::Theme;
+use crate::page::base::notice::{Part, Unreadable};
 use crate::page::player::pace::Speed;
+use crate::page::player::saved_timeline::{SavedBranch, SavedTimeline};
 use crate::page::shell::saved::format::{
-    Preferences, Record, SavedChallenge, SavedRecipe, Session, Workspace,
+    Record, SavedChallenge, SavedPreferences, SavedRecipe, Session, Workspace,
 };
-use crate::page::shell::saved::run::{SavedBranch, SavedLesson, SavedRun, SavedTimeline};
-use crate::page::state::Theme;
-use crate::page::state::notice::{Part, Unreadable};
+use crate::page::shell::saved::run::{SavedLesson, SavedRun};
 
 /// The largest plausible number of runs. A larger count means that the text is corrupt.
 const MOST_RUNS: usize = 1_000;
@@ -49,7 +50,7 @@ pub(in crate::page::shell::saved) fn read(text: &str) -> Result<Session, Unreada
 
 #[derive(Default)]
 struct Migration {
-    preferences: Preferences,
+    preferences: SavedPreferences,
     workspace: Workspace,
     runs: Vec<SavedRun>,
     done: Vec<String>,
@@ -141,6 +142,7 @@ fn run(from: &mut Reader) -> Option<SavedRun> {
         position: from.number()?,
         branches: from.list(branch)?,
         lacks_a_fault: false,
+        has_new_fix: false,
     };
     Some(SavedRun {
         tryout: None,
@@ -148,7 +150,7 @@ fn run(from: &mut Reader) -> Option<SavedRun> {
         tries: Vec::new(),
         win: None,
         interlude: None,
-        place: None,
+        section: None,
         undo: Vec::new(),
         lesson,
         timeline,

@@ -1,0 +1,158 @@
+//! What the shell lends to every part, and the effects by which a part reaches any other.
+
+use faultline_engine::catalog::{Entry, Setup};
+use faultline_engine::words::Lang;
+use faultline_lessons::drafts::SetupChange;
+use faultline_lessons::mistakes::MistakeId;
+
+use super::preferences::Preferences;
+use super::run::Run;
+use super::runs::{RunId, Runs};
+use crate::page::base::choices::{Dialog, DisplayMode};
+use crate::page::base::jobs::Jobs;
+use crate::page::base::message::{AnyMessage, sendable};
+use crate::page::base::notice::Notice;
+use crate::page::base::route::Route;
+use crate::page::base::section::Section;
+
+#[derive(Clone, PartialEq)]
+pub struct PageCx {
+    pub preferences: Preferences,
+    pub runs: Runs,
+    pub jobs: Jobs,
+    pub notice: Option<Notice>,
+    pub dialog: Option<Dialog>,
+    pub window: Window,
+    /// The sections that were entered, the open one last.
+    visited: Vec<Section>,
+    /// The messages that the shell handles after the present one.
+    effects: Vec<AnyMessage>,
+}
+
+/// The facts of the browser's window.
+#[derive(Clone, Default, PartialEq)]
+pub struct Window {
+    pub mode: DisplayMode,
+    /// Whether motion is reduced, so that lessons jump to their beats.
+    pub reduces_motion: bool,
+    pub(crate) is_hidden: bool,
+    /// The wall-clock time of the last message.
+    pub(crate) now_ms: f64,
+    /// The local date of the last message.
+    pub(crate) today: String,
+}
+
+/// A request to the shell that no control makes.
+#[derive(Clone)]
+pub(crate) enum Effect {
+    /// Go to a route, without starting playback.
+    Go(Route),
+    Enter(Section),
+    /// Show the open section's player in place of its home.
+    ShowPlayer,
+    /// Show a run in its own section.
+    ShowRun(RunId),
+    /// Start playback, if the screen that has opened plays by itself.
+    BeginPlaying,
+    /// Tell a draft what has become of a fix.
+    Draft(&'static Entry, FixEvent),
+}
+
+#[derive(Clone)]
+pub(crate) enum FixEvent {
+    Applied(AppliedFix),
+    /// The verdict has come after the fix was applied.
+    Judged(AppliedFix),
+    Undone {
+        from: Setup,
+        to: Setup,
+    },
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct AppliedFix {
+    pub(crate) mistake: MistakeId,
+    pub(crate) change: SetupChange,
+    pub(crate) from: Setup,
+    pub(crate) to: Setup,
+    /// Whether it is known, or else expected, to end the mistake.
+    pub(crate) works: bool,
+}
+
+sendable!(Effect);
+
+impl PageCx {
+    pub(crate) fn new(lang: Lang, reduces_motion: bool, first: Run) -> PageCx {
+        PageCx {
+            preferences: Preferences { lang, ..Preferences::default() },
+            visited: vec![first.section],
+            runs: Runs::new(first),
+            jobs: Jobs::default(),
+            notice: None,
+            dialog: None,
+            window: Window { reduces_motion, ..Window::default() },
+            effects: Vec::new(),
+        }
+    }
+
+    /// Replaces all runs by one, in its own section.
+    pub(crate) fn begin_with(&mut self, first: Run) {
+        (self.visited, self.runs) = (vec![first.section], Runs::new(first));
+    }
+
+    pub fn lang(&self) -> Lang {
+        self.preferences.lang
+    }
+
+    pub(crate) fn is_presenting(&self) -> bool {
+        self.window.mode == DisplayMode::Presented
+    }
+
+    pub(crate) fn now(&self) -> u64 {
+        self.window.now_ms as u64
+    }
+
+    pub(crate) fn section(&self) -> Section {
+        self.visited.last().copied().unwrap_or(Section::Learn)
+    }
+
+    pub(crate) fn visited(&self) -> &[Section] {
+        &self.visited
+    }
+
+    /// Makes `section` the open one. Only that section and the shell call this.
+    pub(crate) fn enter(&mut self, section: Section) {
+        if section != self.section() {
+            self.visited.retain(|other| *other != section);
+            self.visited.push(section);
+            self.notice.take_if(|notice| notice.is_of_a_run());
+        }
+    }
+
+    /// Enters a section at a home, which is neither presented nor covered by a dialog.
+    pub(crate) fn enter_home(&mut self, section: Section) {
+        self.enter(section);
+        self.dialog = None;
+        self.notice.take_if(|notice| notice.is_of_a_run());
+        if self.is_presenting() {
+            self.window.mode = DisplayMode::Whole;
+        }
+    }
+
+    /// Has the shell handle `message` after the present one.
+    pub(crate) fn queue(&mut self, message: impl Into<AnyMessage>) {
+        self.effects.push(message.into());
+    }
+
+    pub(crate) fn go(&mut self, route: &Route) {
+        self.queue(Effect::Go(route.clone()));
+    }
+
+    pub(crate) fn has_effects(&self) -> bool {
+        !self.effects.is_empty()
+    }
+
+    pub(crate) fn take_effects(&mut self) -> Vec<AnyMessage> {
+        std::mem::take(&mut self.effects)
+    }
+}

@@ -1,0 +1,49 @@
+//! The button that makes a lesson of a run.
+
+use yew::prelude::*;
+
+use super::{before_change_of_setup, has_damage, lesson_ask};
+use crate::page::base::message::{AnyMessage, PageMessage};
+use crate::page::base::notice::Notice;
+use crate::page::player::run::Run;
+use crate::page::sections::code::CodeMessage;
+use crate::page::widgets::context::send;
+use crate::page::widgets::{busy, worker};
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct MakeLessonProps {
+    pub(crate) run: Run,
+    pub(crate) label: &'static str,
+    /// The ids of the user's own lessons.
+    pub(crate) kept: Vec<&'static str>,
+}
+
+/// Draws the button if the run has damage, or had it before the user's fix.
+#[component]
+pub(crate) fn MakeLesson(MakeLessonProps { run, label, kept }: &MakeLessonProps) -> Html {
+    let is_writing = use_state(|| false);
+    let is_damaged = has_damage(&run.look());
+    let is_offered = use_memo((is_damaged, run.earlier.last().cloned()), |_| {
+        is_damaged || before_change_of_setup(run).is_some_and(|before| has_damage(&before.look()))
+    });
+    if !*is_offered {
+        return Html::default();
+    }
+    let (run, kept, writing) = (run.clone(), kept.clone(), is_writing.setter());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let (ask, writing) = (lesson_ask(&run, &kept), writing.clone());
+        writing.set(true);
+        busy::spawn(async move {
+            let text = match ask {
+                Some(ask) => worker::text_of(&ask).await,
+                None => Some(String::new()),
+            };
+            writing.set(false);
+            send(match text {
+                Some(text) => AnyMessage::from(CodeMessage::OpenLesson(text)),
+                None => PageMessage::Notice(Some(Notice::NoLab)).into(),
+            });
+        });
+    });
+    html! { <button type="button" name="make-lesson" disabled={*is_writing} {onclick}>{ *label }</button> }
+}

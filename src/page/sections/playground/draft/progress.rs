@@ -1,0 +1,350 @@
+//! What the user has found and fixed in each draft. Sessions and progress files store it.
+
+use faultline_engine::Script;
+use faultline_engine::catalog::{Entry, Setup};
+use faultline_lab::fix::script_of;
+use faultline_lessons::drafts::{DraftMistake, FirstDraft, SetupChange};
+use faultline_lessons::mistakes::{DeclaredMistake, MistakeId};
+use serde::{Deserialize, Serialize};
+
+use crate::page::base::route::{find_protocol, protocol_id};
+use crate::page::player::cx::FixEvent;
+use crate::page::sections::progress::item::set;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MistakeStanding {
+    NotFound,
+    Found,
+    Fixed,
+    /// The mistake is still there, but another fix hides it.
+    Covered,
+}
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct DraftProgress(pub(crate) Vec<BegunDraft>);
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct BegunDraft {
+    /// The protocol's name in scripts.
+    pub(crate) protocol: String,
+    /// A script with the setup as the user has left it.
+    setup: String,
+    found: Vec<FoundMistake>,
+    count: MistakeCount,
+    /// The keys of the mistakes whose hints were opened.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    hints: Vec<String>,
+    /// The [terms](terms_changed) of the setup that the user has changed, each with the time.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    changes: Vec<(String, u64)>,
+}
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct FoundMistake {
+    /// The mistake's [key](DraftMistake::key).
+    key: String,
+    /// The script of the run that exposed it, or empty if it was fixed from a run aside.
+    run: String,
+    /// The working fix that was applied under Why?.
+    fix: Option<SetupChange>,
+}
+
+/// The numbers that a draft's card shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct MistakeCount {
+    pub(crate) fixed: usize,
+    pub(crate) found: usize,
+    pub(crate) all: usize,
+}
+
+impl MistakeStanding {
+    pub(super) fn is_closed(self) -> bool {
+        matches!(self, MistakeStanding::Fixed | MistakeStanding::Covered)
+    }
+}
+
+impl DraftProgress {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    fn of(&self, entry: &Entry) -> Option<&BegunDraft> {
+        let protocol = protocol_id(entry);
+        self.0.iter().find(|begun| begun.protocol == protocol)
+    }
+
+    /// Changes a draft's progress, and counts its mistakes anew.
+    fn change(&mut self, draft: &FirstDraft, change: impl FnOnce(&mut BegunDraft)) {
+        let protocol = protocol_id(draft.setup.entry);
+        let begun = self.of(draft.setup.entry).cloned();
+        let mut begun = begun
+            .unwrap_or_else(|| BegunDraft { protocol: protocol.clone(), ..BegunDraft::default() });
+        change(&mut begun);
+        begun.recount(draft);
+        set(&mut self.0, |old| old.protocol == protocol, Some(begun));
+    }
+
+    pub(super) fn forget(&mut self, draft: &FirstDraft) {
+        let protocol = protocol_id(draft.setup.entry);
+        self.0.retain(|begun| begun.protocol != protocol);
+    }
+
+    /// Returns the count of a draft in which something was found or fixed.
+    pub(crate) fn count(&self, entry: &Entry) -> Option<MistakeCount> {
+        self.of(entry).map(|begun| begun.count).filter(|count| count.found + count.fixed > 0)
+    }
+
+    /// Returns the draft's setup as the user has left it.
+    pub(super) fn setup(&self, draft: &FirstDraft) -> Setup {
+        self.of(draft.setup.entry).map_or_else(|| draft.setup.clone(), |begun| begun.setup(draft))
+    }
+
+    pub(super) fn has_hint(&self, draft: &FirstDraft, mistake: &DraftMistake) -> bool {
+        self.of(draft.setup.entry)
+            .is_some_and(|begun| begun.hints.iter().any(|key| key == mistake.key()))
+    }
+
+    pub(super) fn note_hint(&mut self, draft: &FirstDraft, mistake: &DraftMistake) {
+        if !self.has_hint(draft, mistake) {
+            self.change(draft, |begun| begun.hints.push(mistake.key().into()));
+        }
+    }
+
+    fn found(&self, draft: &FirstDraft, mistake: &DraftMistake) -> Option<&FoundMistake> {
+        self.of(draft.setup.entry)?.found.iter().find(|found| found.key == mistake.key())
+    }
+
+    pub(super) fn exposing_run(&self, draft: &FirstDraft, mistake: &DraftMistake) -> Option<&str> {
+        self.found(draft, mistake).map(|found| found.run.as_str()).filter(|run| !run.is_empty())
+    }
+
+    /// Returns the change by which `setup` fixes a mistake.
+    pub(super) fn fix(
+        &self,
+        draft: &FirstDraft,
+        mistake: &DraftMistake,
+        setup: &Setup,
+    ) -> Option<SetupChange> {
+        let applied = self.found(draft, mistake).and_then(|found| found.fix.clone());
+        applied
+            .filter(|change| change.is_in(setup) && !mistake.is_spoiled_in(setup))
+            .or_else(|| mistake.correction(setup))
+    }
+
+    pub(crate) fn is_begun(&self, draft: &FirstDraft) -> bool {
+        self.of(draft.setup.entry).is_some()
+    }
+
+    pub(crate) fn is_finished(&self, draft: &FirstDraft) -> bool {
+        let all = self.standings(draft);
+        !all.is_empty() && all.iter().all(|one| one.is_closed())
+    }
+
+    /// Lists the mistakes that the draft still hides. No verdict may name them.
+    pub(super) fn unfound(&self, draft: &FirstDraft) -> Vec<MistakeId> {
+        let rows = draft.mistakes().iter().zip(self.standings(draft));
+        rows.filter(|(_, standing)| *standing == MistakeStanding::NotFound)
+            .map(|(mistake, _)| mistake.declared.id)
+            .collect()
+    }
+
+    /// Returns the draft with only those of its changes that fix a mistake.
+    pub(super) fn with_only_fixes(&self, draft: &FirstDraft) -> Setup {
+        let setup = &self.setup(draft);
+        let fixes = draft.mistakes().iter().filter_map(|mistake| self.fix(draft, mistake, setup));
+        fixes.fold(draft.setup.clone(), |so_far, fix| fix.applied_to(&so_far).unwrap_or(so_far))
+    }
+
+    pub(super) fn standings(&self, draft: &FirstDraft) -> Vec<MistakeStanding> {
+        let setup = &self.setup(draft);
+        let is_fixed = |mistake| self.fix(draft, mistake, setup).is_some();
+        // A fix has led to another protocol, which may lack the draft's other mistakes.
+        let has_moved_on = !draft.is_of(setup.entry) && draft.mistakes().iter().any(is_fixed);
+        let standing = |mistake| match self.found(draft, mistake) {
+            _ if is_fixed(mistake) => MistakeStanding::Fixed,
+            _ if mistake.is_covered_in(setup) => MistakeStanding::Covered,
+            _ if has_moved_on && !mistake.declared.is_in(setup) => MistakeStanding::Covered,
+            Some(_) => MistakeStanding::Found,
+            None => MistakeStanding::NotFound,
+        };
+        draft.mistakes().iter().map(standing).collect()
+    }
+
+    /// Records that `run` has exposed `guilty`, if that is one of the draft's open mistakes.
+    pub(super) fn note_found(
+        &mut self,
+        draft: &FirstDraft,
+        guilty: &DeclaredMistake,
+        setup: &Setup,
+        run: String,
+    ) {
+        let mut rows = draft.mistakes().iter().zip(self.standings(draft));
+        let Some((mistake, _)) =
+            rows.find(|(mistake, standing)| !standing.is_closed() && mistake.is(guilty, setup))
+        else {
+            return;
+        };
+        self.change(draft, |begun| {
+            match begun.found.iter_mut().find(|it| it.key == mistake.key()) {
+                Some(found) => found.run = run,
+                None => {
+                    begun.found.push(FoundMistake { key: mistake.key().into(), run, fix: None })
+                }
+            }
+        });
+    }
+
+    /// Records what has become of a fix. One that leads to another protocol is only taken if it finishes the draft.
+    #[inline(never)]
+    pub(crate) fn note_fix(&mut self, draft: &FirstDraft, event: &FixEvent, now: u64) {
+        let standing = self.setup(draft);
+        let fix = match event {
+            // The draft was begun again since, or the user has gone on to another one.
+            FixEvent::Judged(_) if !self.is_begun(draft) => return,
+            FixEvent::Applied(fix) | FixEvent::Judged(fix) => fix,
+            FixEvent::Undone { from, .. } if from.entry.id != standing.entry.id => return,
+            FixEvent::Undone { from, to }
+                if from.entry.id == to.entry.id || draft.is_of(to.entry) =>
+            {
+                return self.note_change(draft, from, to, now);
+            }
+            FixEvent::Undone { .. } if draft.is_of(standing.entry) => return,
+            FixEvent::Undone { .. } => return self.set_setup(draft, &draft.setup, now),
+        };
+        // After a wrong fix that is another protocol, the only mistake may have another name.
+        let is_own = |mistake: &&DraftMistake| {
+            fix.mistake.get().is_some_and(|guilty| mistake.is(guilty, &fix.from))
+                || draft.mistakes().len() == 1 && !draft.is_of(fix.from.entry)
+        };
+        let mistake = draft.mistakes().iter().find(is_own);
+        let finishes = fix.works && mistake.is_some() && draft.mistakes().len() == 1;
+        match event {
+            _ if fix.to.entry.id != standing.entry.id && finishes => {
+                self.set_setup(draft, &fix.to, now)
+            }
+            _ if fix.to.entry.id != standing.entry.id => return,
+            FixEvent::Applied(_) => self.note_change(draft, &fix.from, &fix.to, now),
+            _ if !fix.works && draft.is_of(fix.from.entry) && !draft.is_of(fix.to.entry) => {
+                self.set_setup(draft, &fix.from, now)
+            }
+            _ => {}
+        }
+        let Some(mistake) = mistake else { return };
+        let old = self.found(draft, mistake).cloned().unwrap_or(FoundMistake {
+            key: mistake.key().into(),
+            run: String::new(),
+            fix: None,
+        });
+        let change = if fix.works {
+            Some(fix.change.clone())
+        } else {
+            old.fix.clone().filter(|change| *change != fix.change)
+        };
+        self.change(draft, |begun| {
+            set(
+                &mut begun.found,
+                |it| it.key == mistake.key(),
+                Some(FoundMistake { fix: change, ..old }),
+            )
+        });
+    }
+
+    pub(super) fn set_setup(&mut self, draft: &FirstDraft, setup: &Setup, now: u64) {
+        self.note_change(draft, &self.setup(draft), setup, now);
+    }
+
+    /// Records that a fix has changed a run's setup `from` one `to` another. The draft takes only that change, since
+    /// the run may be aside.
+    fn note_change(&mut self, draft: &FirstDraft, from: &Setup, to: &Setup, now: u64) {
+        let (terms, old) = (terms_changed(from, to), self.setup(draft));
+        let new = with_terms(&old, to, &terms);
+        if new != old {
+            self.change(draft, |begun| {
+                begun.setup = script_of(&new);
+                for term in terms {
+                    let at = now.max(begun.changed_at(term).saturating_add(1));
+                    set(&mut begun.changes, |(old, _)| old == term, Some((term.into(), at)));
+                }
+            });
+        }
+    }
+}
+
+impl BegunDraft {
+    fn setup(&self, draft: &FirstDraft) -> Setup {
+        let stored = Script::parse(&self.setup).ok().map(|script| script.setup);
+        let is_usable = |setup: &Setup| setup.entry.arena == draft.setup.entry.arena;
+        stored.filter(is_usable).unwrap_or_else(|| draft.setup.clone())
+    }
+
+    fn changed_at(&self, term: &str) -> u64 {
+        self.changes.iter().find(|(changed, _)| changed == term).map_or(0, |(_, at)| *at)
+    }
+
+    fn recount(&mut self, draft: &FirstDraft) {
+        let setup = self.setup(draft);
+        let standings = DraftProgress(vec![self.clone()]).standings(draft);
+        let count = |is: fn(&&MistakeStanding) -> bool| standings.iter().filter(is).count();
+        self.setup = script_of(&setup);
+        self.count = MistakeCount {
+            fixed: count(|standing| standing.is_closed()),
+            found: count(|standing| **standing != MistakeStanding::NotFound),
+            all: standings.len(),
+        };
+    }
+
+    /// Adds the finds and hints of an `earlier` version, and each term of its setup that it has changed last.
+    pub(crate) fn absorb(&mut self, earlier: &BegunDraft) {
+        for theirs in &earlier.found {
+            match self.found.iter_mut().find(|own| own.key == theirs.key) {
+                Some(own) => own.fix = own.fix.take().or(theirs.fix.clone()),
+                None => self.found.push(theirs.clone()),
+            }
+        }
+        for key in &earlier.hints {
+            set(&mut self.hints, |own| own == key, Some(key.clone()));
+        }
+        let Some(draft) = find_protocol(&self.protocol).and_then(FirstDraft::of) else { return };
+        let (own, theirs) = (self.setup(&draft), earlier.setup(&draft));
+        // Released drafts have no times. There, a change wins against the draft's own value.
+        let rank = |begun: &BegunDraft, setup: &Setup, term: &&str| {
+            (begun.changed_at(term), terms_changed(&draft.setup, setup).contains(term))
+        };
+        let mut terms = terms_changed(&own, &theirs);
+        terms.retain(|term| rank(earlier, &theirs, term) > rank(self, &own, term));
+        self.setup = script_of(&with_terms(&own, &theirs, &terms));
+        for (term, at) in &earlier.changes {
+            let later = (term.clone(), self.changed_at(term).max(*at));
+            set(&mut self.changes, |(own, _)| own == term, Some(later));
+        }
+        self.recount(&draft);
+    }
+}
+
+/// Names what differs in `to`: `protocol`, `seed`, and settings.
+fn terms_changed(from: &Setup, to: &Setup) -> Vec<&'static str> {
+    let carried = from.under(to.entry);
+    let others = [("protocol", from.entry.id != to.entry.id), ("seed", from.seed != to.seed)];
+    let settings =
+        to.settings.iter().map(|it| (it.name, carried.settings.get(it.name) != Some(it.value)));
+    others
+        .into_iter()
+        .chain(settings)
+        .filter_map(|(term, differs)| differs.then_some(term))
+        .collect()
+}
+
+/// Returns `setup` with the values that `source` has for `terms`. A setting that it does not offer is left out.
+fn with_terms(setup: &Setup, source: &Setup, terms: &[&str]) -> Setup {
+    let mut setup = setup.clone();
+    for &term in terms {
+        match source.settings.get(term) {
+            Some(value) => _ = setup.settings.set(term, &value.to_string()),
+            None if term == "seed" => setup.seed = source.seed,
+            None => setup = setup.under(source.entry),
+        }
+    }
+    setup
+}

@@ -1,0 +1,195 @@
+//! Steps off a draft's straight path. None may lose the draft, or make it a dead end.
+
+use faultline_engine::Instruction;
+use faultline_engine::explain::weak_spots::{Spot, SpotFault, SpotTarget};
+use faultline_kernel::{Action, NodeId, Span};
+use faultline_lab::message::Topic;
+
+use super::progress::MistakeStanding::{Fixed, Found, NotFound};
+use super::tests::{answer, faults, find, fix, node, open, reloaded, screen, standings};
+use super::*;
+use crate::page::base::message::{AnyMessage, PageMessage};
+use crate::page::player::PlayerMessage;
+use crate::page::player::free_play::moves::FreePlayMessage;
+use crate::page::questions::comparison::CompareMessage;
+use crate::page::questions::fixes::{FixesMessage, fix_list};
+use crate::page::questions::weak_spots::{ShownMap, SpotsMessage};
+use crate::page::shell::state::State;
+
+pub(super) const WALLET: &str = "wallet/check-then-debit";
+
+pub(super) fn is_aside(page: &State) -> bool {
+    screen(page).is_aside(page.run())
+}
+
+/// Opens the Redis draft at the double charge.
+fn double_charge() -> State {
+    let mut page = open("lock/redis");
+    find(&mut page, 0);
+    page
+}
+
+#[test]
+fn paxos_commit_opens_beside_the_draft_of_two_phase_commit_and_leads_back() {
+    let mut page = open("commit/two-phase");
+    page.send(PlayerMessage::ToEnd);
+    let crash = Action::Crash { node: node(&page, "transfers"), keep: 0 };
+    page.send(PlayerMessage::PutFault(vec![Instruction::Do(crash)], None));
+    fix(&mut page, "paxos-commit");
+    for mut page in [reloaded(&page), page] {
+        page.send(FreePlayMessage::BeginAgain);
+        assert!(is_aside(&page) && screen(&page).standing == screen(&page).first);
+        page.send(DraftMessage::Return);
+        assert_eq!(page.run().look().setup().entry.id, "two-phase");
+        find(&mut page, 0);
+        assert_eq!(standings(&page), [Found, NotFound]);
+    }
+}
+
+#[test]
+fn the_next_fix_counts_after_back_after_watch_and_after_going_on_with_the_upper_run() {
+    let back: fn(&mut State) = |page| {
+        let why = page.picture_address().unwrap();
+        fix(page, "fencing on");
+        page.send(PageMessage::Follow(why));
+        assert!(asked_why(page.player()).is_some());
+    };
+    let watch: fn(&mut State) = |page| {
+        answer(page, Topic::Fixes);
+        let list = fix_list(page.player(), &page.cx).unwrap();
+        let nth = list.setups().position(|setup| setup.settings.is("recheck", "on"));
+        page.send(FixesMessage::Watch(nth.unwrap()));
+        assert!(is_aside(page));
+    };
+    let adopt: fn(&mut State) = |page| {
+        fix(page, "recheck on");
+        page.send(CompareMessage::WithRunBefore);
+        page.send(CompareMessage::Adopt);
+        assert!(page.run().look().setup().settings.is("recheck", "off"));
+    };
+    for detour in [back, watch, adopt] {
+        let mut page = double_charge();
+        page.send(DraftMessage::SeeWhy);
+        detour(&mut page);
+        assert_eq!(standings(&page), [Found, NotFound]);
+        fix(&mut page, "fencing on");
+        assert_eq!(standings(&page), [Fixed, NotFound]);
+    }
+}
+
+#[test]
+fn the_right_fix_after_the_mutex_finishes_the_wallet() {
+    for breaks_it_again in [false, true] {
+        let mut page = open(WALLET);
+        find(&mut page, 0);
+        fix(&mut page, "process-mutex");
+        assert_eq!(standings(&page), [Found]);
+        if breaks_it_again {
+            find(&mut page, 0);
+            assert_eq!(page.cx.notice, None);
+        }
+        fix(&mut page, "guarded-update");
+        answer(&mut page, Topic::Fixes);
+        assert!(standings(&page) == [Fixed] && !is_aside(&page));
+    }
+}
+
+#[test]
+fn the_card_breaks_again_after_a_key_that_is_looked_up_first() {
+    let mut page = open("commit/card");
+    find(&mut page, 0);
+    fix(&mut page, "key-check looked-up-first");
+    assert_eq!(standings(&page), [Found, NotFound]);
+    find(&mut page, 0);
+    assert!(matches!(page.cx.notice, None | Some(Notice::Told(_))), "{:?}", page.cx.notice);
+    fix(&mut page, "");
+    assert_eq!(standings(&page), [Fixed, NotFound]);
+}
+
+#[test]
+fn no_row_of_weak_spots_fixes_a_mistake() {
+    let mut page = open("lock/redis");
+    page.send(SpotsMessage::Open);
+    for nth in page.player().panel::<ShownMap>().unwrap().listed_fixes() {
+        page.send(SpotsMessage::Fix(nth));
+        assert_eq!(standings(&page), [NotFound; 2]);
+        page.send(DraftMessage::Return);
+        page.send(SpotsMessage::Open);
+    }
+    assert!(page.cx.progress.drafts.is_empty());
+}
+
+#[test]
+fn the_damage_of_a_weak_spot_is_found_only_once_one_asks_why() {
+    let watch = |(step, node): (usize, u8)| {
+        let mut page = open("lock/redis");
+        page.send(SpotsMessage::Open);
+        page.send(SpotsMessage::Try(SpotFault::Pause(Span::ms(45_000))));
+        page.send(SpotsMessage::Watch(0, Spot::new(step, node, SpotTarget::Lane)));
+        page.send(PlayerMessage::Seek(usize::MAX));
+        assert!(page.cx.progress.drafts.is_empty());
+        page.send(DraftMessage::SeeWhy);
+        standings(&page).contains(&Found)
+    };
+    assert!((3..12).flat_map(|step| (1..4).map(move |node| (step, node))).any(watch));
+}
+
+#[test]
+fn a_move_that_a_fix_makes_needless_is_no_error() {
+    for right in ["guarded-update", "for-update", "isolation serializable"] {
+        let mut page = open(WALLET);
+        for app in [0, 1, 0, 0, 1, 0, 1, 1] {
+            page.send(FreePlayMessage::Turn(NodeId(app)));
+        }
+        fix(&mut page, right);
+        assert_eq!((&page.cx.notice, page.run().lacks_a_fault), (&None, false), "{right}");
+        answer(&mut page, Topic::Fixes);
+        assert_eq!(standings(&page), [Fixed], "{right}");
+    }
+}
+
+#[test]
+fn a_free_setting_leaves_the_draft_openly_with_the_run_and_leads_back() {
+    let mut page = double_charge();
+    page.send(FreePlayMessage::Set("fencing", "on".into()));
+    assert!(page.playground.open_draft_screen().is_none() && faults(&page) == 1);
+    assert!(view::left_note(page.run(), Lang::En).is_some());
+    page.send(DraftMessage::Return);
+    assert!(!is_aside(&page) && faults(&page) == 1);
+    assert_eq!(standings(&page), [Found, NotFound]);
+}
+
+#[test]
+fn a_hint_has_no_notice_and_a_fix_before_its_verdict_is_listed_as_fixed() {
+    let mut page = double_charge();
+    assert_eq!(page.cx.notice, None);
+    fix(&mut page, "key per-order");
+    assert_eq!(standings(&page), [Fixed, NotFound]);
+    answer(&mut page, Topic::Fixes);
+    assert_eq!(standings(&page), [Fixed, NotFound]);
+}
+
+#[test]
+fn undo_takes_a_fix_back_after_it_has_taken_back_a_new_seed() {
+    let mut page = double_charge();
+    fix(&mut page, "fencing on");
+    page.send(FreePlayMessage::NextSeed);
+    for standing in [Fixed, Found] {
+        page.send(FreePlayMessage::Undo);
+        assert!(standings(&page) == [standing, NotFound] && !is_aside(&page));
+    }
+}
+
+#[test]
+fn a_late_verdict_counts_neither_in_a_draft_that_was_begun_again_nor_in_another() {
+    let other =
+        AnyMessage::from(PageMessage::Follow("playground/wallet/read-check-write/draft".into()));
+    for onward in [DraftMessage::Reset.into(), other] {
+        let mut page = open(WALLET);
+        find(&mut page, 0);
+        fix(&mut page, "guarded-update");
+        page.send(onward);
+        answer(&mut page, Topic::Fixes);
+        assert_eq!(standings(&page), [NotFound]);
+    }
+}

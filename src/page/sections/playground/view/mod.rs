@@ -1,0 +1,11 @@
+//! The components of the Playground.
+
+pub(crate) mod choice;
+pub(crate) mod cluster;
+pub(crate) mod faults;
+mod featured;
+mod length;
+pub(crate) mod no_harm;
+pub(crate) mod story;
+mod switches;
+pub(crate) mod tasks;

@@ -1,0 +1,175 @@
+//! A trainer's course: its link, its agenda, and the trainer's own lessons.
+
+use std::ops::{Range, RangeInclusive};
+use std::sync::Arc;
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use faultline_engine::link::{self, End};
+use faultline_engine::words::{Lang, Text, narrate};
+use faultline_lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
+use faultline_lessons::{Lesson, own};
+
+use crate::class::lead::SlidePosition;
+use crate::page::base::notice::Notice;
+use crate::page::player::{say, scripts};
+use crate::page::sections::SectionCx;
+use crate::page::sections::code::CodeMessage;
+use crate::page::sections::lesson::turning::AgendaItem;
+use crate::page::sections::progress::Progress;
+
+/// The separator before the minutes, the title and each of the trainer's own lessons in a course's link.
+const WITH: char = '~';
+
+const NO_LESSON: Text = Text::new(
+    "This script is no lesson yet. Give it a “title” line, and at least one “say” or “ask” line.",
+    "这个脚本还不是一课。请加上 title，并且至少写一行 say 或 ask。",
+);
+
+/// The minutes that a course may give each lesson.
+pub(super) const LESSON_MINUTES: RangeInclusive<usize> = 5..=90;
+pub(super) const LONGEST_TITLE: usize = 80;
+/// The prefix of the title in a course's link.
+const TITLED: &str = "title-";
+/// The prefix of the minutes for each lesson in a course's link. Released links lack them.
+const TIMED: &str = "minutes-";
+
+/// Sets the plan's minutes per lesson, clamped to `LESSON_MINUTES` unless they are `AS_NEEDED`.
+pub(crate) fn paced(plan: Plan, minutes: usize) -> Plan {
+    let allowed = minutes.clamp(*LESSON_MINUTES.start(), *LESSON_MINUTES.end());
+    Plan { minutes: if minutes == AS_NEEDED { minutes } else { allowed }, ..plan }
+}
+
+/// Lists the built-in courses with their names.
+pub(crate) fn built_in() -> impl Iterator<Item = (Text, Plan)> {
+    BUILT_IN.iter().map(|&(name, lessons, minutes)| {
+        (name, Plan { lessons: lessons.to_vec(), minutes, ..Plan::default() })
+    })
+}
+
+pub(crate) struct AgendaRow {
+    pub(crate) item: AgendaItem,
+    pub(super) title: String,
+    /// The planned time, from the course's beginning.
+    pub(crate) minutes: Range<usize>,
+    /// Whether a trainer who is running late can skip the row.
+    pub(super) is_optional: bool,
+}
+
+pub(crate) fn agenda(plan: &Plan, lang: Lang) -> Vec<AgendaRow> {
+    let (timetable, mut rows, mut item) =
+        (plan.timetable(lang), Vec::new(), (0, SlidePosition::Title));
+    for (row, next) in timetable.iter().zip(&timetable[1..]) {
+        item = match (row.lesson, row.slide) {
+            (None, _) => (0, SlidePosition::Title),
+            (Some(lesson), None) => (lesson, SlidePosition::Lesson),
+            (Some(lesson), Some(_)) => (lesson, SlidePosition::After(item.1.turned())),
+        };
+        let is_optional = row.slide.is_some_and(Slide::is_optional);
+        rows.push(AgendaRow {
+            item,
+            title: row.title.clone(),
+            minutes: row.begins..next.begins,
+            is_optional,
+        });
+    }
+    rows
+}
+
+/// Builds a course's link, including its minutes, its title and the trainer's own lessons, each compressed by `deflate`.
+pub(crate) fn course_link(plan: &Plan, mut deflate: impl FnMut(&str) -> Vec<u8>) -> String {
+    let mut link = format!("{}{WITH}{TIMED}{}", plan.link(), plan.minutes);
+    let title = plan.title.trim();
+    link.extend(
+        (!title.is_empty()).then(|| format!("{WITH}{TITLED}{}", URL_SAFE_NO_PAD.encode(title))),
+    );
+    for lesson in plan.own_lessons() {
+        let packed =
+            link::pack_deflated(&deflate(&lesson.source), &End::of(&lesson.script.timeline()));
+        link.extend(packed.ok().map(|it| format!("{WITH}{it}")));
+    }
+    link
+}
+
+impl Progress {
+    pub(crate) fn keep_own_lesson(&mut self, lesson: &Lesson) {
+        if !self.own_lessons.contains(&lesson.id) {
+            self.own_lessons.push(lesson.id);
+        }
+    }
+
+    /// Gives `linked`, whose link has no minutes, the timing of the trainer's own or a built-in course with the same lessons.
+    pub(crate) fn timed(&self, linked: Plan) -> Plan {
+        let mut known =
+            [self.planned.clone()].into_iter().chain(built_in().map(|(_, ready)| ready));
+        let same = known.find(|plan| plan.lessons == linked.lessons);
+        Plan { minutes: same.map_or(linked.minutes, |plan| plan.minutes), ..linked }
+    }
+}
+
+impl SectionCx {
+    /// Replaces lesson `old` by `new`, or removes it, in the trainer's list and all courses. The
+    /// editor still offers the old text.
+    pub(crate) fn replace_lesson(&mut self, old: &str, new: Option<&'static str>) {
+        let Progress { own_lessons, planned, followed, .. } = &mut self.progress;
+        for ids in [
+            own_lessons,
+            &mut planned.lessons,
+            &mut self.classroom.presented.lessons,
+            &mut followed.lessons,
+        ] {
+            let new = new.filter(|new| !ids.contains(new));
+            *ids = ids.iter().filter_map(|id| if *id == old { new } else { Some(*id) }).collect();
+        }
+        if let Some(old) = faultline_lessons::find(old) {
+            self.queue(CodeMessage::KeepSpare(old.source.to_string()));
+        }
+    }
+
+    /// Reads a course's link, and keeps the lessons that it carries. Returns the course and what is wrong with the link,
+    /// or `None` if `fragment` is no such link.
+    pub(crate) fn read_course(&mut self, fragment: &str) -> Option<(Option<Plan>, Option<Notice>)> {
+        let fragment = fragment.replace("%7E", "~").replace("%7e", "~");
+        let (ids, texts) = fragment.split_once(WITH).unwrap_or((&fragment, ""));
+        let (mut trouble, mut title, mut minutes) = (None, String::new(), None);
+        let texts = if Plan::is_link(ids) { texts } else { "" };
+        for packed in texts.split_terminator(WITH) {
+            if let Some(own) = packed.strip_prefix(TITLED) {
+                let own = String::from_utf8(URL_SAFE_NO_PAD.decode(own).unwrap_or_default());
+                title = own.unwrap_or_default().chars().take(LONGEST_TITLE).collect();
+                continue;
+            }
+            if let Some(number) = packed.strip_prefix(TIMED) {
+                minutes = number.parse().ok();
+                continue;
+            }
+            let lesson = match link::unpack(packed) {
+                Ok(shared) => check_lesson(self.lang(), &shared.text),
+                Err(why) => Err(narrate::link_error(self.lang(), &why)),
+            };
+            match lesson {
+                Ok(lesson) => self.progress.keep_own_lesson(lesson),
+                Err(why) => trouble = Some(Notice::Linked(why)),
+            }
+        }
+        let plan = Plan::linked(ids).map(|plan| Plan { title, ..plan });
+        let plan = plan.map(|plan| match minutes {
+            Some(minutes) => paced(plan, minutes),
+            None => self.progress.timed(plan),
+        });
+        (plan.is_some() || trouble.is_some()).then_some((plan, trouble))
+    }
+}
+
+/// Makes a lesson of a text, or says what is wrong with it.
+pub(crate) fn check_lesson(lang: Lang, text: &str) -> Result<&'static Arc<Lesson>, String> {
+    if let Err(troubles) = scripts::open(lang, text) {
+        let first = troubles
+            .first()
+            .map(|it| say::placed(lang, (it.line as u32, it.column as u32), &it.what));
+        return Err(first.unwrap_or_default());
+    }
+    let is_lesson =
+        |it: &&Arc<Lesson>| !it.script.task.parts.is_empty() && !it.script.title.is_empty();
+    own::adopt(text).ok().filter(is_lesson).ok_or_else(|| NO_LESSON.say(lang).to_owned())
+}

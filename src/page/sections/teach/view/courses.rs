@@ -1,0 +1,210 @@
+//! Courses as cards: length, contents, and the buttons that present them.
+
+use faultline_engine::words::text::{fill, labelled};
+use faultline_engine::words::{Lang, Text};
+use faultline_lessons::find;
+use faultline_lessons::plan::{Plan, Row, Slide};
+use yew::prelude::*;
+
+use super::materials::Materials;
+use super::{PLANNER, rehearsal};
+use crate::page::base::message::PageMessage;
+use crate::page::base::route::Route;
+use crate::page::sections::SectionCx;
+use crate::page::sections::learn::view::list::MINUTES;
+use crate::page::sections::teach::TeachMessage;
+use crate::page::sections::teach::course::built_in;
+use crate::page::widgets::context::{Link, on_click, send, use_lang};
+use crate::page::widgets::icons::{Icon, icon};
+use crate::page::widgets::jump::jump;
+
+pub(super) const YOURS: Text = Text::new("Your course", "你的课程");
+pub(super) const OPTIONAL: Text = Text::new("skip if late", "时间不够可跳过");
+const LINKED: Text = Text::new("The course from your link", "链接里的课程");
+const PRESENT: Text = Text::new("Present", "开始演示");
+const RESUME: Text = Text::new("Continue", "继续演示");
+const WITH_NOTES: Text = Text::new("With notes", "带备注演示");
+const LEFT: Text = Text::new("Where you left off", "上次讲到");
+const NTH: Text = Text::new("Lesson {} of {} of the course.", "本次课程的第 {} 课，共 {} 课。");
+const OTHER_NEEDS: Text = Text::new("Another audience?", "听众不一样？");
+const PICK: Text = Text::new("Pick the lessons that fit your system", "按你们的系统挑选要讲的课");
+const YOU_GET: Text = Text::new(
+    "You get a timetable, one link and a hand-out.",
+    "时间表、课程链接和讲义会自动生成。",
+);
+const CHOOSE: Text = Text::new("Choose lessons", "去选课");
+const EARLIER: Text = Text::new("Move “{}” up", "把“{}”上移一位");
+const TAKE_OUT: Text = Text::new("Take “{}” out", "移除“{}”");
+
+/// The number of lessons above which a course lists them in two columns.
+const MOST_IN_A_COLUMN: usize = 8;
+
+/// Draws the ready courses, and the next thing to do.
+pub(super) fn courses(cx: &SectionCx) -> Html {
+    let mut all: Vec<_> = built_in().collect();
+    let is_linked = |plan: &Plan| {
+        (&plan.lessons, plan.minutes)
+            == (&cx.progress.followed.lessons, cx.progress.followed.minutes)
+    };
+    let is_listed = is_linked(&cx.progress.planned) || all.iter().any(|(_, plan)| is_linked(plan));
+    if !cx.progress.followed.lessons.is_empty() && !is_listed {
+        all.push((LINKED, cx.progress.followed.clone()));
+    }
+    html! {
+        <div class="courses">
+            for (name, plan) in all {
+                <CourseOutline {name} {plan} />
+            }
+            { next(cx) }
+        </div>
+    }
+}
+
+/// Offers the presentation that was left, or else the trainer's own course.
+fn next(cx: &SectionCx) -> Html {
+    let lang = cx.lang();
+    let left = match &cx.classroom.left_at {
+        Some(Route::Lesson { id, .. }) => find(id),
+        _ => None,
+    };
+    html! {
+        <section class={classes!("hub-card", "hub-next", left.is_some().then_some("left-off"))}>
+            if let Some(lesson) = left {
+                <p>{ LEFT.say(lang) }</p>
+                <h3>{ lesson.title(lang) }</h3>
+                if let Some(number) = cx.classroom.presented.taught_number(lesson) {
+                    <p>{ fill(NTH.say(lang), &[number.to_string(), cx.classroom.presented.taught().count().to_string()]) }</p>
+                }
+                <Start label={RESUME} subject={lesson.title(lang)} message={TeachMessage::Resume} />
+            } else if cx.progress.planned.lessons.is_empty() {
+                <p>{ OTHER_NEEDS.say(lang) }</p>
+                <h3>{ PICK.say(lang) }</h3>
+                <p>{ YOU_GET.say(lang) }</p>
+                <div class="buttons-row">{ jump(PLANNER, CHOOSE.say(lang)) }</div>
+            } else {
+                <h3>{ YOURS.say(lang) }</h3>
+                <p>{ length(lang, &cx.progress.planned) }</p>
+                <Start label={PRESENT} subject={YOURS.say(lang)} message={TeachMessage::Present(cx.progress.planned.clone())} />
+            }
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct StartProps {
+    label: Text,
+    /// The course or lesson, for screen readers.
+    subject: AttrValue,
+    message: TeachMessage,
+}
+
+/// Draws the two buttons that start presenting: on this screen alone, or with the notes in another window.
+#[component]
+fn Start(StartProps { label, subject, message }: &StartProps) -> Html {
+    let lang = use_lang();
+    let present = on_click(message.clone());
+    let speak = {
+        let present = present.clone();
+        move |event| {
+            present.emit(event);
+            send(PageMessage::Speak);
+        }
+    };
+    let named = |label: &Text| labelled(lang, label.say(lang), subject);
+    html! {
+        <div class="buttons-row">
+            <button type="button" class="primary" aria-label={named(label)} onclick={present}>{ icon(Icon::Play) }{ label.say(lang) }</button>
+            <button type="button" aria-label={named(&WITH_NOTES)} onclick={speak}>{ WITH_NOTES.say(lang) }</button>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct CourseOutlineProps {
+    pub name: Text,
+    pub plan: Plan,
+    /// Whether this is the trainer's own course, whose lessons can be moved and removed.
+    #[prop_or_default]
+    pub is_planned: bool,
+    #[prop_or_default]
+    pub children: Html,
+}
+
+#[component]
+pub(super) fn CourseOutline(
+    CourseOutlineProps { name, plan, is_planned, children }: &CourseOutlineProps,
+) -> Html {
+    let lang = use_lang();
+    let change = |sign: &'static str, label: String, plan: Plan| {
+        let onclick = on_click(TeachMessage::Plan(plan));
+        html! { <button type="button" class="quiet small" aria-label={label.clone()} title={label} {onclick}>{ sign }</button> }
+    };
+    let row = |Row { begins, title: what, lesson, slide }| {
+        let at = if slide.is_none() { lesson } else { None };
+        html! {
+            <li>
+                <span>{ clock(begins) }</span>
+                if let Some(at) = at {
+                    <Link to={rehearsal(plan.lessons[at])}>{ what.clone() }</Link>
+                    if *is_planned {
+                        if at > 0 { { change("↑", fill(EARLIER.say(lang), &[&what]), plan.earlier(at)) } }
+                        { change("×", fill(TAKE_OUT.say(lang), &[&what]), plan.toggle(plan.lessons[at])) }
+                    }
+                } else {
+                    { what }
+                    if slide.is_some_and(Slide::is_optional) { <small>{ OPTIONAL.say(lang) }</small> }
+                }
+            </li>
+        }
+    };
+    html! {
+        <section class={classes!("hub-card", "course", (plan.lessons.len() > MOST_IN_A_COLUMN).then_some("long"))}>
+            <header>
+                <h3>{ if plan.title.trim().is_empty() { name.say(lang) } else { plan.title.trim() }.to_owned() }</h3>
+                <p>{ length(lang, plan) }</p>
+                { time_bar(lang, plan) }
+                <Start label={PRESENT} subject={name.say(lang)} message={TeachMessage::Present(plan.clone())} />
+            </header>
+            <ol>{ for plan.timetable(lang).into_iter().map(row) }</ol>
+            <footer>{ children.clone() }<Materials name={*name} plan={plan.clone()} /></footer>
+        </section>
+    }
+}
+
+/// Writes minutes as `1:05`.
+pub(crate) fn clock(minutes: usize) -> String {
+    format!("{}:{:02}", minutes / 60, minutes % 60)
+}
+
+fn length(lang: Lang, plan: &Plan) -> String {
+    let minutes = plan.schedule(lang).last().map_or(0, |(end, ..)| *end);
+    let count = plan.taught().count();
+    let lessons = if count == 1 { "{} lesson ·" } else { "{} lessons ·" };
+    let parts = [
+        (count, Text::new(lessons, "{} 课 ·")),
+        (minutes / 60, Text::new("{} h", "{} 小时")),
+        (minutes % 60, MINUTES),
+    ];
+    let parts = parts.iter().filter(|(count, _)| *count > 0);
+    parts
+        .map(|(count, unit)| fill(unit.say(lang), &[count.to_string()]))
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+/// Draws the timetable to scale: lessons are thick, breaks and exercises thin.
+fn time_bar(lang: Lang, plan: &Plan) -> Html {
+    let rows = plan.schedule(lang);
+    let end = rows.last().map_or(0, |(end, ..)| *end);
+    html! {
+        <svg class="time-bar" viewBox={format!("0 0 {end} 4")} preserveAspectRatio="none" aria-hidden="true">
+            for ((from, _, lesson), (to, ..)) in rows.iter().zip(&rows[1..]) {
+                if lesson.is_some() {
+                    <path class="taught" d={format!("M{from} 0H{to}V4H{from}z")} />
+                } else {
+                    <path d={format!("M{from} 1H{to}V3H{from}z")} />
+                }
+            }
+        </svg>
+    }
+}
