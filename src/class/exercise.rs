@@ -10,7 +10,7 @@ use super::results::Tally;
 /// The server's count of the latest exercise or goal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SolutionCounts {
-    /// The [`Exercises::round`] in which the exercise was set.
+    /// The round in which the exercise was set.
     pub(crate) round: u32,
     /// A tally with one right choice per group of solutions, largest first. The last choice counts
     /// the students who have only begun.

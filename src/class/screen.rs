@@ -10,7 +10,7 @@ use super::goal::GoalSlide;
 use super::lead::Lead;
 use super::results::Tally;
 
-/// Returns the URL of the site at one of [`Class::students`], with a final slash.
+/// Returns the URL of the site at one of the students' addresses, with a final slash.
 pub(crate) fn site_at(address: &str) -> String {
     if address.ends_with('/') { address.into() } else { format!("http://{address}/") }
 }

@@ -1,7 +1,7 @@
 //! The player: one open run, its two pictures, its [panels](panel), and the faults that the user makes in it.
 //!
 //! Each section has a player of its own. Runs change only through the methods of their timeline. If something is
-//! impossible, the user gets a [`Notice`].
+//! impossible, the user gets a notice.
 
 pub(crate) mod challenge;
 pub(crate) mod cured_runs;

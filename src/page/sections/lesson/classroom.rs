@@ -73,9 +73,9 @@ pub struct Class {
     pub students: Vec<String>,
     /// Whether new phones are refused.
     pub closed: bool,
-    /// The [`Shown::question`] at the server, if it takes no more votes.
+    /// The question at the server, if it takes no more votes.
     pub(super) answered: Option<String>,
-    /// The latest [`Lead::term`] that this browser knows, or 0 before it has joined.
+    /// The latest [term](crate::class::lead::Lead::term) that this browser knows, or 0 before it has joined.
     pub(super) term: u64,
     /// `None` while this browser leads the class.
     pub(super) following: Option<Following>,

@@ -1,6 +1,6 @@
 //! Joins the runs, texts and preferences of several tabs, so that none deletes what another has saved.
 //!
-//! A tab replaces only what its own last session had. Progress has [its own merge](crate::page::shell::progress).
+//! A tab replaces only what its own last session had. Progress has [its own merge](crate::page::sections::progress).
 
 use std::mem::swap;
 
