@@ -19,7 +19,7 @@ pub(crate) struct Job {
     pub(crate) number: u32,
 }
 
-/// What the worker has sent, or `None` if it has failed and all its jobs are lost.
+/// A report of the worker, or `None` if the worker has failed and all its jobs are lost.
 pub(crate) type WorkerNews<'a> = Option<&'a FromWorker>;
 
 #[derive(Clone, Default, PartialEq)]
@@ -60,7 +60,7 @@ impl Jobs {
         }
     }
 
-    /// Has the worker load what a topic needs, while the user reads.
+    /// Asks the worker to load what a topic needs while the user reads.
     pub(crate) fn prepare(&mut self, topic: Topic) {
         if self.last(topic).is_none() {
             let job = Job { topic, number: 0 };

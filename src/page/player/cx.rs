@@ -1,4 +1,4 @@
-//! What the shell lends to every part, and the effects by which a part reaches any other.
+//! The context that the shell lends to every part, and the effects by which a part reaches any other.
 
 use faultline_engine::catalog::{Entry, Setup};
 use faultline_engine::words::Lang;
@@ -139,7 +139,7 @@ impl PageCx {
         }
     }
 
-    /// Has the shell handle `message` after the present one.
+    /// Queues `message`, which the shell handles after the present one.
     pub(crate) fn queue(&mut self, message: impl Into<AnyMessage>) {
         self.effects.push(message.into());
     }

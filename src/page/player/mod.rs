@@ -66,7 +66,7 @@ pub struct Player {
     /// The run that was shown last. It may have been closed since.
     run: Option<RunId>,
     playback: Playback,
-    /// What the open menu is about, and the step at which it was opened.
+    /// The subject of the open menu, and the step at which it was opened.
     selection: Option<(Selection, usize)>,
     /// The inspected node: the one that was selected last.
     node: Option<NodeId>,

@@ -50,7 +50,7 @@ pub(crate) trait Panel: Any {
         is_shown
     }
 
-    /// Handles a message in the player's place. Returns `false` to pass it on.
+    /// Handles a message before the player does. Returns `false` to pass it on.
     fn intercept(&self, _: &mut Player, _: &mut PageCx, _: &PlayerMessage) -> bool {
         false
     }

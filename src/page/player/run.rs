@@ -56,7 +56,7 @@ pub struct Run {
     /// Whether the last change applied a fix, so that Undo takes it back.
     pub(crate) has_new_fix: bool,
     pub(crate) challenge: Option<Challenge>,
-    /// What has opened the run, until the user changes it.
+    /// The tool that opened the run, or `None` once the user has changed the run.
     pub(crate) opener: Option<Opener>,
 }
 

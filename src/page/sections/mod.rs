@@ -23,7 +23,7 @@ use lesson::RunScreen;
 use lesson::classroom::Classroom;
 use progress::Progress;
 
-/// What the shell lends to a section: all that the player gets, and more.
+/// The context that the shell lends to a section: the player's, with the progress and the classroom.
 #[derive(Clone, PartialEq)]
 pub struct SectionCx {
     pub page: PageCx,

@@ -23,7 +23,7 @@ use crate::page::sections::{Screens, SectionCx};
 
 #[derive(Clone, PartialEq)]
 pub struct State {
-    /// What the sections share: preferences, runs, jobs, the notice, the dialog, progress and the classroom.
+    /// The state that the sections share: preferences, runs, jobs, the notice, the dialog, progress and the classroom.
     pub cx: SectionCx,
     pub(crate) learn: Learn,
     pub(crate) playground: Playground,

@@ -85,7 +85,7 @@ pub(crate) enum DraftMessage {
 pub(crate) struct OpenDraft {
     /// The draft's own setup, without any fix.
     first: Setup,
-    /// Its setup as it stood after the last message. Another tab or the bin may have changed that.
+    /// The draft's setup after the last message. Another tab or the bin may have changed it since.
     standing: Setup,
     run: RunId,
     /// The setup and the faults with which the run came from elsewhere, such as a link or Weak spots.
