@@ -10,17 +10,26 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ReadError {
     /// The browser could not read the file.
+    #[serde(rename = "Unreadable")]
     Unreadable,
+    #[serde(rename = "TooLarge")]
     TooLarge {
+        #[serde(rename = "most_mb")]
         most_mb: usize,
     },
+    #[serde(rename = "NotUtf8")]
     NotUtf8 {
+        #[serde(rename = "line")]
         line: usize,
     },
+    #[serde(rename = "NotUtf16")]
     NotUtf16 {
+        #[serde(rename = "line")]
         line: usize,
     },
+    #[serde(rename = "ZeroByte")]
     ZeroByte {
+        #[serde(rename = "line")]
         line: usize,
     },
 }

@@ -43,12 +43,15 @@ pub(crate) struct Work {
     #[serde(rename = "drill")]
     pub(crate) exercise: String,
     /// The name of the fix that was tried first.
+    #[serde(rename = "first_pick")]
     pub(crate) first_pick: String,
+    #[serde(rename = "hints")]
     pub(crate) hints: usize,
     /// A script or the name of a fix; empty until the exercise is solved.
+    #[serde(rename = "solution")]
     pub(crate) solution: String,
     /// Whether `solution` is a level's program that has never passed. Hand-ins of 0.2.0 do not say.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[serde(rename = "is_draft", skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_draft: bool,
 }
 

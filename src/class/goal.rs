@@ -14,12 +14,15 @@ use super::screen::Bilingual;
 
 /// The slides of a goal in a class, in order. Tries are accepted only on the first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
 pub(crate) enum GoalSlide {
     #[default]
+    #[serde(rename = "open")]
     Open,
+    #[serde(rename = "first_tries")]
     FirstTries,
+    #[serde(rename = "window")]
     Window,
+    #[serde(rename = "winning_run")]
     WinningRun,
 }
 
@@ -49,10 +52,11 @@ impl GoalSlide {
 
 /// The decision in one try. It has only numbers, so a student cannot put text on a slide.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
 pub(crate) enum GoalMove {
+    #[serde(rename = "fault")]
     Fault(Spot),
     /// The node that runs each statement, in order.
+    #[serde(rename = "order")]
     Order(Vec<u8>),
 }
 

@@ -31,8 +31,10 @@ const MORE: Text = Text::new("more", "其他故障");
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Solution {
     /// The solution's faults or fix. Solutions with the same name are a group.
+    #[serde(rename = "name")]
     pub(crate) name: Bilingual,
     /// The script for the projector.
+    #[serde(rename = "run")]
     pub(crate) run: String,
 }
 

@@ -14,13 +14,16 @@ use super::screen::Bilingual;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Cohort {
     /// The id of the server at which phones have last voted, if any.
+    #[serde(rename = "server")]
     pub(crate) server: String,
     /// The class's number in this browser, from 1. It is 0 until the first vote.
+    #[serde(rename = "number")]
     pub(crate) number: u32,
     /// The local date of the class's first vote, as `2026-03-31`.
+    #[serde(rename = "date")]
     pub(crate) date: String,
     /// The round in which the class began. It keeps classes apart that two browsers have given the same number.
-    #[serde(default, skip_serializing_if = "is_default")]
+    #[serde(rename = "round", default, skip_serializing_if = "is_default")]
     pub(crate) round: u32,
 }
 
@@ -51,21 +54,27 @@ impl Cohort {
 /// The votes of one class on one question, by hand and by phone, or its solutions to an exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Tally {
-    #[serde(default, skip_serializing_if = "Cohort::is_unknown")]
+    #[serde(rename = "cohort", default, skip_serializing_if = "Cohort::is_unknown")]
     pub(crate) cohort: Cohort,
     /// The question's id.
+    #[serde(rename = "question")]
     pub(crate) question: String,
     /// The number of times that this class was asked the question before.
-    #[serde(default, skip_serializing_if = "is_default")]
+    #[serde(rename = "asking", default, skip_serializing_if = "is_default")]
     pub(crate) asking: u32,
+    #[serde(rename = "title")]
     pub(crate) title: Bilingual,
+    #[serde(rename = "asks")]
     pub(crate) asks: Bilingual,
+    #[serde(rename = "choices")]
     pub(crate) choices: Vec<Bilingual>,
     /// The indices of the right choices; empty in a poll.
+    #[serde(rename = "truth")]
     pub(crate) truth: Vec<usize>,
     /// The votes for each choice, including the hands.
+    #[serde(rename = "votes")]
     pub(crate) votes: Vec<u32>,
-    #[serde(default, skip_serializing_if = "is_default")]
+    #[serde(rename = "hands", default, skip_serializing_if = "is_default")]
     pub(crate) hands: Hands,
 }
 
@@ -73,8 +82,10 @@ pub(crate) struct Tally {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Hands {
     /// The hands for each choice. Empty if none were counted.
+    #[serde(rename = "counts")]
     pub(crate) counts: Vec<u32>,
     /// The number of changes so far, so that the latest count wins in all browsers.
+    #[serde(rename = "revision")]
     pub(crate) revision: u32,
 }
 

@@ -17,14 +17,17 @@ pub(crate) fn site_at(address: &str) -> String {
 
 /// What the class sees.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
 pub enum Phase {
     /// There is no question.
     #[default]
+    #[serde(rename = "reading")]
     Reading,
+    #[serde(rename = "open")]
     Open,
     /// Voting is closed, and the run has not answered yet.
+    #[serde(rename = "counted")]
     Counted,
+    #[serde(rename = "answered")]
     Answered,
 }
 
@@ -43,7 +46,9 @@ impl Phase {
 /// A text in every language; the phone picks its own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Bilingual {
+    #[serde(rename = "en")]
     pub(crate) en: String,
+    #[serde(rename = "zh")]
     pub(crate) zh: String,
 }
 
@@ -61,35 +66,47 @@ impl Bilingual {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shown {
     /// The [`Tally::ballot_id`] of the question, or empty.
+    #[serde(rename = "question")]
     pub(crate) question: String,
     /// The question's row in the results, without the phones' votes. Phones do not get it, as it has the answer.
+    #[serde(rename = "tally")]
     pub(crate) tally: Option<Tally>,
+    #[serde(rename = "lead")]
     pub(crate) lead: Option<Lead>,
+    #[serde(rename = "phase")]
     pub(crate) phase: Phase,
     /// The fragment of an address that opens this part of the lesson.
+    #[serde(rename = "link")]
     pub(crate) link: String,
     /// The fragment that opens the whole course; empty without a course.
-    #[serde(default)]
+    #[serde(rename = "course", default)]
     pub(crate) course: String,
     /// The id of the exercise or goal whose slide is shown, or empty.
     #[serde(rename = "drill", default)]
     pub(crate) exercise: String,
     /// The number that tells this class's votes and exercises from those of an earlier class.
-    #[serde(default)]
+    #[serde(rename = "round", default)]
     pub(crate) round: u32,
-    #[serde(default, skip_serializing_if = "GoalSlide::is_open")]
+    #[serde(rename = "goal_slide", default, skip_serializing_if = "GoalSlide::is_open")]
     pub(crate) goal_slide: GoalSlide,
+    #[serde(rename = "title")]
     pub(crate) title: Bilingual,
+    #[serde(rename = "text")]
     pub(crate) text: Bilingual,
+    #[serde(rename = "asks")]
     pub(crate) asks: Bilingual,
+    #[serde(rename = "choices")]
     pub(crate) choices: Vec<Bilingual>,
     /// The indices of the right choices, once the run has answered.
+    #[serde(rename = "truth")]
     pub(crate) truth: Vec<usize>,
+    #[serde(rename = "why")]
     pub(crate) why: Bilingual,
     /// Whether this slide closes the course. A server that starts after it begins a new class.
-    #[serde(default)]
+    #[serde(rename = "ends", default)]
     pub(crate) ends: bool,
     /// Whether the trainer has closed the class to new phones.
+    #[serde(rename = "closed")]
     pub(crate) closed: bool,
 }
 

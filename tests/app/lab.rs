@@ -348,5 +348,5 @@ fn a_request_that_a_newer_worker_cannot_read_ends_in_a_notice() {
     let answer = session.runner.ask(&text).expect("an answer");
     session.page.send(PageMessage::Worker(Some(answer)));
     assert!(session.panel().is_none());
-    assert_eq!(session.page.cx.notice, Some(Notice::Updated));
+    assert_eq!(session.page.cx.notice(), Some(Notice::Updated));
 }

@@ -3,3 +3,4 @@
 mod layers;
 mod manual;
 mod naming;
+mod stored_names;

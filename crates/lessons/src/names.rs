@@ -11,11 +11,13 @@ use crate::{FIX_IT, Lesson, LessonState, Review, released};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bookmark {
     /// The name of the open part. Empty for the cover.
+    #[serde(rename = "part")]
     pub part: String,
     /// Questions, each with the learner's choice.
+    #[serde(rename = "answers")]
     pub answers: Vec<(String, String)>,
     /// The questions that the lesson had when it was answered. If `None`, the questions in [`released`] are assumed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "questions", default, skip_serializing_if = "Option::is_none")]
     pub questions: Option<Vec<String>>,
 }
 

@@ -11,10 +11,13 @@ use crate::class::screen::{Phase, Shown};
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Ballot {
     /// The question's row as the trainer has sent it, with the raised hands.
+    #[serde(rename = "tally")]
     tally: Option<Tally>,
     /// Each device's last choice.
+    #[serde(rename = "choices")]
     choices: BTreeMap<String, usize>,
     /// Whether the class has voted and then seen the answer. A question that the trainer has skipped stays open.
+    #[serde(rename = "is_answered")]
     pub(super) is_answered: bool,
 }
 

@@ -58,7 +58,7 @@ impl Browser {
 
     /// Returns the lines of "Save as CSV".
     fn results(&self) -> BTreeSet<String> {
-        let results = &self.page.cx.progress.results;
+        let results = self.page.cx.progress.results();
         csv(results, &cohorts(results), Lang::En).lines().skip(1).map(str::to_owned).collect()
     }
 
@@ -247,7 +247,7 @@ fn a_question_that_was_skipped_or_had_another_class_is_open() {
     class.press_until(ON, is_open(QUESTION));
     assert!(class.tap("b", 1));
     class.assert_shows(0, "Votes: 1.");
-    assert_eq!(cohorts(&class.browsers[0].page.cx.progress.results).len(), 2);
+    assert_eq!(cohorts(class.browsers[0].page.cx.progress.results()).len(), 2);
 }
 
 #[test]
@@ -325,7 +325,7 @@ fn a_released_class_goes_on_with_its_results_and_its_answered_questions_stay_clo
     class.assert_shows(0, "Votes: 2.");
     assert!(!class.tap("latecomer", 2));
 
-    let results = &class.browsers[0].page.cx.progress.results;
+    let results = class.browsers[0].page.cx.progress.results();
     let file = released("faultline-results.csv").unwrap();
     assert_eq!(csv(results, &cohorts(results), Lang::En), file);
 }
@@ -360,7 +360,7 @@ impl Expected {
     fn check(&self, class: &mut Classroom, seed: u64) {
         class.exchange_all();
         for browser in &class.browsers {
-            let rows = browser.page.cx.progress.results.iter();
+            let rows = browser.page.cx.progress.results().iter();
             let counts = rows.filter(|row| !row.question.ends_with("#effort")).flat_map(|row| {
                 let votes = row.votes.iter().enumerate().filter(|(_, count)| **count > 0);
                 votes.map(|(choice, count)| ((row.ballot_id(), choice), *count))

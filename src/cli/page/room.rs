@@ -46,9 +46,10 @@ struct Phone {
     #[serde(skip)]
     asked: Option<Duration>,
     /// The vote on the shown question, in a file without ballots. Only [`Room::migrate`] reads it.
-    #[serde(default, skip_serializing)]
+    #[serde(rename = "choice", default, skip_serializing)]
     choice: Option<usize>,
     /// Whether the phone's answer was right, by question.
+    #[serde(rename = "answers")]
     answers: HashMap<String, bool>,
 }
 
@@ -60,13 +61,17 @@ impl Phone {
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Room {
+    #[serde(rename = "shown")]
     shown: Shown,
     /// Whether the course's closing slide was shown, and no question since.
+    #[serde(rename = "has_ended")]
     pub(super) has_ended: bool,
+    #[serde(rename = "version")]
     pub(super) version: u64,
+    #[serde(rename = "phones")]
     phones: HashMap<String, Phone>,
     /// The current class's votes, by [`Shown::question`].
-    #[serde(default)]
+    #[serde(rename = "ballots", default)]
     ballots: BTreeMap<String, Ballot>,
     #[serde(rename = "drills")]
     exercises: Gradebook,

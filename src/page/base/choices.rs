@@ -1,12 +1,14 @@
 //! The user's choices: the theme, the open dialog and the display mode.
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[serde(rename_all = "lowercase")]
 pub enum Theme {
     /// Follows the system.
     #[default]
+    #[serde(rename = "auto")]
     Auto,
+    #[serde(rename = "light")]
     Light,
+    #[serde(rename = "dark")]
     Dark,
 }
 

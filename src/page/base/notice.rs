@@ -158,19 +158,27 @@ impl Notice {
 
 /// The subject of a deletion. The texts are titles.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
 pub enum Deleted {
+    #[serde(rename = "results")]
     Results,
+    #[serde(rename = "hand_ins")]
     HandIns,
+    #[serde(rename = "planned_course")]
     PlannedCourse(String),
+    #[serde(rename = "followed_course")]
     FollowedCourse(String),
     /// The answers, scores and stops of a course's lessons.
+    #[serde(rename = "course_answers")]
     CourseAnswers(String),
+    #[serde(rename = "lesson")]
     Lesson(String),
+    #[serde(rename = "draft")]
     Draft(String),
     /// The tasks of a student's earlier homework.
+    #[serde(rename = "homework")]
     Homework,
     /// Other work that has lost against a later version from a file, the bin or another tab.
+    #[serde(rename = "replaced")]
     Replaced,
 }
 

@@ -4,12 +4,15 @@ use faultline_engine::words::Text;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
 pub enum Section {
+    #[serde(rename = "learn")]
     Learn,
+    #[serde(rename = "playground")]
     Playground,
     /// Each editor has its own runs and answer.
+    #[serde(rename = "code")]
     Code(Editor),
+    #[serde(rename = "teach")]
     Teach,
 }
 
@@ -25,10 +28,12 @@ impl Section {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
 pub enum Editor {
+    #[serde(rename = "sql")]
     Sql,
+    #[serde(rename = "python")]
     Python,
+    #[serde(rename = "script")]
     Script,
 }
 

@@ -8,7 +8,9 @@ use crate::encoding::ReadError;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UnreadFile {
+    #[serde(rename = "name")]
     pub(crate) name: String,
+    #[serde(rename = "why")]
     pub(crate) why: ReadError,
 }
 

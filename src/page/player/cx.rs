@@ -20,9 +20,9 @@ pub struct PageCx {
     pub preferences: Preferences,
     pub runs: Runs,
     pub jobs: Jobs,
-    pub notice: Option<Notice>,
-    pub dialog: Option<Dialog>,
     pub window: Window,
+    notice: Option<Notice>,
+    dialog: Option<Dialog>,
     /// The sections that were entered, the open one last.
     visited: Vec<Section>,
     /// The messages that the shell handles after the present one.
@@ -84,7 +84,7 @@ sendable!(Effect);
 impl PageCx {
     pub(crate) fn new(lang: Lang, reduces_motion: bool, first: Run) -> PageCx {
         PageCx {
-            preferences: Preferences { lang, ..Preferences::default() },
+            preferences: Preferences::new(lang),
             visited: vec![first.section],
             runs: Runs::new(first),
             jobs: Jobs::default(),
@@ -101,7 +101,37 @@ impl PageCx {
     }
 
     pub fn lang(&self) -> Lang {
-        self.preferences.lang
+        self.preferences.lang()
+    }
+
+    pub fn notice(&self) -> Option<Notice> {
+        self.notice.clone()
+    }
+
+    /// Shows `notice` in place of the present one.
+    pub(crate) fn notify(&mut self, notice: Notice) {
+        self.set_notice(Some(notice));
+    }
+
+    pub(crate) fn set_notice(&mut self, notice: Option<Notice>) {
+        self.notice = notice;
+    }
+
+    pub(crate) fn dismiss_if(&mut self, is_over: fn(&Notice) -> bool) {
+        self.notice.take_if(|notice| is_over(notice));
+    }
+
+    pub fn dialog(&self) -> Option<Dialog> {
+        self.dialog
+    }
+
+    pub(crate) fn open_dialog(&mut self, dialog: Dialog) {
+        self.dialog = Some(dialog);
+    }
+
+    /// Returns whether a dialog was open.
+    pub(crate) fn close_dialog(&mut self) -> bool {
+        self.dialog.take().is_some()
     }
 
     pub(crate) fn is_presenting(&self) -> bool {
@@ -125,7 +155,7 @@ impl PageCx {
         if section != self.section() {
             self.visited.retain(|other| *other != section);
             self.visited.push(section);
-            self.notice.take_if(|notice| notice.is_of_a_run());
+            self.dismiss_if(Notice::is_of_a_run);
         }
     }
 
@@ -133,7 +163,7 @@ impl PageCx {
     pub(crate) fn enter_home(&mut self, section: Section) {
         self.enter(section);
         self.dialog = None;
-        self.notice.take_if(|notice| notice.is_of_a_run());
+        self.dismiss_if(Notice::is_of_a_run);
         if self.is_presenting() {
             self.window.mode = DisplayMode::Whole;
         }

@@ -188,7 +188,10 @@ impl Player {
             }
             PlayerMessage::Open(run) => self.open_anew(cx, *run),
             PlayerMessage::Close(id) => self.close_run(cx, id),
-            PlayerMessage::View(view) => (cx.preferences.view, self.selection) = (view, None),
+            PlayerMessage::View(view) => {
+                cx.preferences.choose_view(view);
+                self.selection = None;
+            }
             PlayerMessage::ToggleWholeRun => self.shows_whole_run = !self.shows_whole_run,
             PlayerMessage::Inspect(tab) => self.inspect(cx, tab),
             PlayerMessage::InspectNode(node) => self.node = Some(node),

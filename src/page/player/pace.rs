@@ -6,13 +6,17 @@ use faultline_kernel::Span;
 pub(crate) const SHORTEST_MS: u32 = 100;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-#[serde(rename_all = "lowercase")]
 pub enum Speed {
+    #[serde(rename = "half")]
     Half,
     #[default]
+    #[serde(rename = "one")]
     One,
+    #[serde(rename = "two")]
     Two,
+    #[serde(rename = "four")]
     Four,
+    #[serde(rename = "eight")]
     Eight,
 }
 

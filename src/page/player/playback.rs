@@ -141,7 +141,7 @@ impl Player {
     /// of the last step's animation.
     pub fn pause_ms(&self, cx: &PageCx) -> u32 {
         let run = self.run(cx).look();
-        let pause = cx.preferences.speed.pause_ms(run::last_wait(&run));
+        let pause = cx.preferences.speed().pause_ms(run::last_wait(&run));
         match self.leg(cx).and_then(Leg::left_ms) {
             Some(left) => left,
             None if !self.has_stepped() => pause.min(SHORTEST_MS),
@@ -184,7 +184,7 @@ impl Player {
             Some(Hold::Stop) => 0.0,
             Some(Hold::Slow) => SLOWED,
             Some(Hold::Near) if self.run(cx).is_free() => NEARING,
-            Some(Hold::Near) | None => cx.preferences.speed.factor(),
+            Some(Hold::Near) | None => cx.preferences.speed().factor(),
         };
         if let Some((leg, _)) = &mut self.playback.leg {
             leg.set_tempo(tempo, cx.window.now_ms);
@@ -297,7 +297,7 @@ impl Player {
         self.stop();
         self.playback.is_paused = true;
         if let Err(ended) = self.change(cx, run::step) {
-            cx.notice = Some(Notice::Ended(ended));
+            cx.notify(Notice::Ended(ended));
         }
     }
 
@@ -327,7 +327,7 @@ impl Player {
             has_arrived = self.change(cx, run::to_end);
         }
         if !has_arrived {
-            cx.notice = Some(Notice::Unending);
+            cx.notify(Notice::Unending);
         }
         self.warn_if_unending(cx);
     }
@@ -338,7 +338,7 @@ impl Player {
             run.world().horizon().is_some() && run.is_quiet() && run.broken().is_empty()
         };
         if goes_round(&self.run(cx).look()) {
-            cx.notice = Some(Notice::GoesRound);
+            cx.notify(Notice::GoesRound);
         }
     }
 
@@ -369,7 +369,7 @@ impl Player {
             drop(run);
             if is_unending {
                 self.stop();
-                cx.notice = Some(Notice::Unending);
+                cx.notify(Notice::Unending);
             }
             if step >= last || steps == 1 || is_hurried && repeats == 0 {
                 break;
@@ -404,7 +404,7 @@ impl Player {
             Err(PlayError::StandsStill) => self.stop(),
             Err(ended) => {
                 self.stop();
-                cx.notice = Some(Notice::Ended(ended));
+                cx.notify(Notice::Ended(ended));
             }
         }
     }
@@ -412,11 +412,11 @@ impl Player {
     pub(super) fn jump(&mut self, cx: &mut PageCx, onward: bool) {
         self.stop();
         let Some(node) = self.node() else {
-            cx.notice = Some(Notice::SelectFirst);
+            cx.notify(Notice::SelectFirst);
             return;
         };
         if !self.change(cx, |run| run::jump(run, node, onward)) {
-            cx.notice = Some(Notice::NothingFurther);
+            cx.notify(Notice::NothingFurther);
         }
     }
 

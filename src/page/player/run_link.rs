@@ -123,7 +123,7 @@ pub(crate) mod tests {
             sender.send(message);
             let mut receiver = received(sender.run());
             assert_eq!(
-                (step(&receiver), &receiver.cx.notice),
+                (step(&receiver), &receiver.cx.notice()),
                 (step(&sender), &Some(Notice::Opened))
             );
             receiver.send(PlayerMessage::Seek(usize::MAX));
@@ -155,7 +155,12 @@ pub(crate) mod tests {
             let mut receiver = received(run);
             receiver.send(PlayerMessage::Back);
             receiver.send(PlayerMessage::ToEnd);
-            assert!(receiver.run().draft.is_some() && receiver.cx.progress.drafts.is_empty());
+            assert!(receiver.run().draft.is_some());
+            assert!(
+                crate::page::sections::progress::saved::SavedProgress::of(&receiver.cx)
+                    .coursework
+                    .is_empty()
+            );
         }
     }
 

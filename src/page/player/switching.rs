@@ -45,7 +45,7 @@ impl Player {
         }
         self.stop();
         self.playback.streams &= self.run == Some(id);
-        cx.notice.take_if(|notice| notice.is_of_a_run());
+        cx.dismiss_if(Notice::is_of_a_run);
         self.run = Some(id);
         // Only a machine's menu outlasts its run, and that would cover a lesson.
         let stays = cx.runs[id].lesson_state().is_none();
@@ -84,7 +84,7 @@ impl Player {
 
     /// Closes the dialog and the sheet, which would cover a newly opened run.
     pub(crate) fn uncover(&mut self, cx: &mut PageCx) {
-        cx.dialog = None;
+        cx.close_dialog();
         self.close_panels(cx, &|panel| panel.cover() == Coverage::Story);
     }
 
@@ -152,7 +152,7 @@ impl Player {
         let mut setup = self.run(cx).look().setup().clone();
         match setup.settings.set(name, value) {
             Ok(()) => self.replay(cx, setup),
-            Err(why) => cx.notice = Some(Notice::Setting(why)),
+            Err(why) => cx.notify(Notice::Setting(why)),
         }
     }
 
@@ -163,7 +163,7 @@ impl Player {
         if entry.arena == setup.entry.arena {
             self.replay(cx, setup.under(entry));
         } else {
-            let dialog = cx.dialog;
+            let dialog = cx.dialog();
             self.open_protocol(cx, entry);
             cx.queue(PageMessage::Dialog(dialog));
         }
@@ -206,6 +206,6 @@ impl Player {
         run.earlier.clone_from(&old.earlier);
         run.remember(old.saved());
         self.open(cx, run);
-        cx.notice = say::lapsed(cx.lang(), &old.look(), lapses);
+        cx.set_notice(say::lapsed(cx.lang(), &old.look(), lapses));
     }
 }

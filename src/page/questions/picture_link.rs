@@ -59,8 +59,8 @@ pub(crate) fn open_picture(player: &mut Player, cx: &mut PageCx, picture: &str) 
     match scripts::open_link(cx.lang(), link) {
         Ok(Linked::Run(rival, trouble)) => {
             show_comparison(player, cx, rival.copy_at_last_step(), RivalKind::from_link(kind));
-            cx.notice = trouble.map(Notice::Linked).or(cx.notice.take());
+            cx.set_notice(trouble.map(Notice::Linked).or(cx.notice()));
         }
-        Ok(Linked::Text(_, trouble)) | Err(trouble) => cx.notice = Some(Notice::Link(trouble)),
+        Ok(Linked::Text(_, trouble)) | Err(trouble) => cx.notify(Notice::Link(trouble)),
     }
 }

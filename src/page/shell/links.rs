@@ -42,7 +42,8 @@ impl State {
             self.perform(&mut |state| {
                 plan.clone().into_iter().for_each(|plan| state.open_course(plan))
             });
-            self.cx.notice = trouble.or(self.cx.notice.take()).filter(|_| !lacks_language());
+            let notice = trouble.or(self.cx.notice()).filter(|_| !lacks_language());
+            self.cx.set_notice(notice);
             self.waiting_link = lacks_language().then(|| fragment.clone());
         } else {
             self.follow_run_link(fragment, None);
@@ -58,7 +59,7 @@ impl State {
             self.perform(&mut |state| state.go(route));
             let (player, cx) = self.player_mut();
             player.stop_playing(cx);
-            cx.notice.take_if(|notice| notice.is_of_a_run());
+            cx.dismiss_if(Notice::is_of_a_run);
             self.perform(&mut |state| state.cx.queue(Effect::BeginPlaying));
         }
     }
@@ -97,8 +98,9 @@ impl State {
                     state.cx.enter(run.section);
                     state.cx.queue(PlayerMessage::Open(run.clone()));
                 });
-                self.cx.notice =
-                    trouble.map(Notice::Linked).or(picture.is_empty().then_some(Notice::Opened));
+                self.cx.set_notice(
+                    trouble.map(Notice::Linked).or(picture.is_empty().then_some(Notice::Opened)),
+                );
                 if !picture.is_empty() {
                     let (player, cx) = self.player_mut();
                     open_picture(player, cx, picture);
@@ -107,9 +109,9 @@ impl State {
             Ok(Linked::Text(text, trouble)) => {
                 self.code[Editor::Script as usize]
                     .update(&mut self.cx, CodeMessage::Open(Editor::Script, text));
-                self.cx.notice = Some(Notice::Link(trouble));
+                self.cx.notify(Notice::Link(trouble));
             }
-            Err(trouble) => self.cx.notice = Some(Notice::Link(trouble)),
+            Err(trouble) => self.cx.notify(Notice::Link(trouble)),
         }
     }
 

@@ -5,7 +5,6 @@
 use crate::page::base::choices::Dialog;
 use faultline_lab::Command;
 use faultline_lab::message::FromWorker;
-use faultline_lessons::drafts::FirstDraft;
 use faultline_lessons::listings::twin::twin;
 
 use super::state::State;
@@ -101,9 +100,9 @@ impl State {
     pub(crate) fn update(&mut self, message: Message) {
         let slide = |state: &State| (state.route(), state.run_screen().slide_position());
         let (section, before, answers) = (self.cx.section(), slide(self), self.cx.open_answers());
-        let was_warned = self.cx.notice == Some(Notice::Asking);
+        let was_warned = self.cx.notice() == Some(Notice::Asking);
         if message.is_deliberate() {
-            self.cx.notice.take_if(|notice| notice.is_answer());
+            self.cx.dismiss_if(Notice::is_answer);
             self.player_mut().0.end_animation();
         }
         self.perform(&mut |state| state.dispatch(message.clone(), was_warned));
@@ -213,10 +212,16 @@ impl State {
                 if dialog == Some(Dialog::Slides) {
                     screen.close_solution(cx);
                 }
-                cx.dialog = dialog;
+                match dialog {
+                    Some(dialog) => cx.open_dialog(dialog),
+                    None => _ = cx.close_dialog(),
+                }
             }
-            PageMessage::DialogClosed(dialog) => _ = self.cx.dialog.take_if(|open| *open == dialog),
-            PageMessage::Notice(notice) => self.cx.notice = notice,
+            PageMessage::DialogClosed(dialog) if self.cx.dialog() == Some(dialog) => {
+                _ = self.cx.close_dialog()
+            }
+            PageMessage::DialogClosed(_) => {}
+            PageMessage::Notice(notice) => self.cx.set_notice(notice),
             PageMessage::Present if self.cx.is_presenting() => {
                 self.cx.window.mode = DisplayMode::Whole
             }
@@ -259,9 +264,7 @@ impl State {
             }
             Effect::Draft(entry, event) => {
                 let now = self.cx.now();
-                FirstDraft::of(entry)
-                    .into_iter()
-                    .for_each(|draft| self.cx.progress.drafts.note_fix(&draft, &event, now));
+                self.cx.progress.note_fix(entry, &event, now);
             }
         }
     }
@@ -319,7 +322,7 @@ impl State {
             screens.run_screen_mut().receive(cx, report.as_ref());
         }
         if is_told {
-            self.cx.notice = Some(if text.is_some() { Notice::Updated } else { Notice::NoLab });
+            self.cx.notify(if text.is_some() { Notice::Updated } else { Notice::NoLab });
         }
     }
 
@@ -346,10 +349,9 @@ impl State {
         let (is_shown, section) = (self.shows_player(), self.cx.section());
         self.cx.classroom.is_projected =
             self.cx.is_presenting() || self.cx.classroom.is_projected && is_shown;
-        self.cx
-            .progress
-            .opened
-            .take_if(|_| is_shown || !matches!(section, Section::Learn | Section::Teach));
+        if is_shown || !matches!(section, Section::Learn | Section::Teach) {
+            self.cx.progress.forget_opened_file();
+        }
         // The clocks come last: any later change to the run would invalidate the planned leg.
         self.playground.follow_rush(&mut self.cx);
         let (player, cx) = self.player_mut();

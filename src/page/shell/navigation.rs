@@ -67,8 +67,8 @@ impl State {
         let (player, cx) = self.player_mut();
         close_why(player, cx);
         close_weak_spots(player, cx);
-        cx.dialog = None;
-        cx.notice.take_if(|notice| notice.is_answer());
+        cx.close_dialog();
+        cx.dismiss_if(Notice::is_answer);
         cx.enter(route.section());
         let is_shown_run = self.player().shows_own_run(&self.cx) && *route == self.run().route();
         match route {
@@ -101,7 +101,8 @@ impl State {
                 let (screens, cx) = self.section_mut(route.section());
                 screens.open(cx, route);
                 if let Route::Lesson { .. } = route {
-                    cx.notice = Some(Notice::Link(UNKNOWN.say(cx.lang()).into()));
+                    let notice = Notice::Link(UNKNOWN.say(cx.lang()).into());
+                    cx.notify(notice);
                 }
             }
         }

@@ -1,14 +1,12 @@
 //! The whole state of the page. Only the shell knows it: every other part gets itself and a context.
 
-use std::rc::Rc;
-
 use faultline_engine::words::Lang;
 
 use super::saved;
-use super::saved::format::SavedPreferences;
 use crate::page::base::route::FIRST_LESSON;
 use crate::page::base::section::{Editor, Section};
 use crate::page::player::cx::PageCx;
+use crate::page::player::preferences::saved::SavedPreferences;
 use crate::page::player::run::Run;
 use crate::page::player::{Player, opening};
 use crate::page::sections::code::YourCode;
@@ -144,13 +142,15 @@ impl State {
         typed.chain(spare).collect()
     }
 
+    pub(super) fn saved_preferences(&self) -> SavedPreferences {
+        SavedPreferences::of(&self.cx.preferences, self.player().shows_whole_run())
+    }
+
     /// Returns a snapshot that compares equal as long as there is nothing new to save.
     pub fn kept_parts(&self) -> impl PartialEq + 'static {
-        let progress =
-            Progress { history: Rc::default(), is_unsaved: false, ..self.cx.progress.clone() };
         (
-            progress,
-            SavedPreferences::of(self),
+            self.cx.progress.without_bookkeeping(),
+            self.saved_preferences(),
             self.texts(),
             saved::save_workspace(self),
             self.cx.runs.clone(),

@@ -77,7 +77,7 @@ fn every_released_link_opens_without_a_complaint() {
             let protocol = format!("play-{}/{}", setup.entry.arena.id, setup.entry.id);
             // A course's link carries its own lessons after a `~`.
             let is_course =
-                link.split('~').next() == page.cx.progress.followed.link().split('~').next();
+                link.split('~').next() == page.cx.progress.followed().link().split('~').next();
             assert!(is_course || is_part || protocol == link, "{name}");
             continue;
         }
@@ -112,7 +112,7 @@ fn every_released_session_comes_back_whole() {
         println!("{name}");
         let page = restore(&session, fresh()).expect("a session");
         if is_corrected(&name) {
-            assert_eq!(page.cx.notice, Some(Notice::Corrected { run: 1, in_editor: true }));
+            assert_eq!(page.cx.notice(), Some(Notice::Corrected { run: 1, in_editor: true }));
             assert!(
                 shown_index(&page) == 1 && page.run().look().position() > 0,
                 "it plays as far as it can"
@@ -121,7 +121,7 @@ fn every_released_session_comes_back_whole() {
             assert!(session.contains(&format!("\n{}:{script}\n", script.len())));
             continue;
         }
-        assert_eq!(page.cx.notice, None);
+        assert_eq!(page.cx.notice(), None);
         let mut fields = Fields(Reader::new(&session));
         fields.compare(&page);
         assert_eq!(fields.0.position(), session.len(), "every field was compared");
@@ -136,7 +136,7 @@ fn every_session_of_version_3_keeps_all_that_it_had() {
         let (name, session): (String, String) =
             serde_json::from_str(line).expect("a name and a session");
         let page = restore(&session, fresh()).expect("a session");
-        assert_eq!(page.cx.notice, None, "{name}");
+        assert_eq!(page.cx.notice(), None, "{name}");
         let mut then = Value::from(records(&session));
         put_names(&mut then);
         assert_keeps_session(&page, then, &name);
@@ -312,7 +312,7 @@ fn a_truncated_released_session_keeps_what_comes_before_the_cut() {
     let cut = session.find("run lock/redlock").expect("its second run");
     let page = restore(&session[..cut], fresh()).expect("a session");
     let parts = vec![Part::Run(1), Part::Rest];
-    assert_eq!(page.cx.notice, Some(Notice::Lost { parts, in_editor: None }));
+    assert_eq!(page.cx.notice(), Some(Notice::Lost { parts, in_editor: None }));
     assert_eq!((page.cx.lang(), page.typed_in(Editor::Script).is_some()), (Lang::Zh, true));
     assert_eq!(page.run().lesson_state().map(|lesson_state| lesson_state.number()), Some(1));
 }
@@ -331,9 +331,9 @@ impl Fields<'_> {
         self.is(2)?;
         self.is(shown)?;
         self.is_option(page.player().node().map(|node| node.0))?;
-        self.is(page.cx.preferences.speed.label())?;
+        self.is(page.cx.preferences.speed().label())?;
         self.is(page.cx.lang().tag())?;
-        self.is(page.cx.preferences.theme.name())?;
+        self.is(page.cx.preferences.theme().name())?;
         // Inspect shows the last of the panels that were open.
         let last_panel = self.0.text()?.split_whitespace().rfind(|panel| *panel != "branches");
         let preferences = records.iter().find_map(|record| record.get("preferences"))?;
@@ -378,7 +378,7 @@ impl Fields<'_> {
         };
         other_sides(false).try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
         self.is(page.player().shows_whole_run())?;
-        self.is(page.cx.progress.finished_lessons.join(" "))?;
+        self.is(page.cx.progress.finished_lessons().join(" "))?;
         for (at, run) in runs.iter().enumerate() {
             if is_recipe(at) {
                 self.is("")?; // its other run had no own script either
@@ -389,7 +389,7 @@ impl Fields<'_> {
             }
         }
         other_sides(true).try_for_each(|side| self.is("").and(self.is_timeline(side)))?;
-        self.is(page.cx.progress.followed.link())
+        self.is(page.cx.progress.followed().link())
     }
 
     #[track_caller]

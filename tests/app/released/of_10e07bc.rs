@@ -27,7 +27,7 @@ fn every_link_opens_what_was_shared() {
         println!("{name} {kind}");
         let page = followed(fresh(), link);
         let has_run = fingerprint != "-";
-        assert_eq!(page.cx.notice, has_run.then_some(Notice::Opened));
+        assert_eq!(page.cx.notice(), has_run.then_some(Notice::Opened));
         match (kind, link) {
             ("half" | "file", _) => {
                 assert_eq!(page.run().look().fingerprint().to_string(), fingerprint);
@@ -35,7 +35,7 @@ fn every_link_opens_what_was_shared() {
             ("part" | "play", _) => assert_eq!(address(&page), link),
             // A course's link carries its own lessons after a `~`.
             ("course", _) => {
-                assert_eq!(link.split('~').next(), Some(&*page.cx.progress.followed.link()))
+                assert_eq!(link.split('~').next(), Some(&*page.cx.progress.followed().link()))
             }
             ("place", "learn/locks/table") => {
                 assert_shows(&page, &["Distributed locks", "Which design, when?"]);
@@ -50,7 +50,7 @@ fn every_link_opens_what_was_shared() {
 fn every_session_keeps_all_that_it_had() {
     for (name, session) in sessions() {
         let page = restore(&session, fresh()).expect("a session");
-        assert_eq!(page.cx.notice, None, "{name}");
+        assert_eq!(page.cx.notice(), None, "{name}");
         assert_keeps_session(&page, records(&session).into(), &name);
     }
 }
@@ -79,7 +79,7 @@ fn two_picked_fixes_keep_their_answers_and_the_last_is_shown() {
 #[test]
 fn picked_fixes_are_attacked_again_if_their_lesson_has_changed() {
     let page = opened("fix-it-two-picks");
-    assert_eq!(page.cx.notice, None);
+    assert_eq!(page.cx.notice(), None);
     assert_shows(&page, &["Make the lease longer", "first pick", "Trying to break it"]);
     assert_shows(&page, &["One idempotency key per order", "Trying to break it"]);
     assert_shows(&page, &["step 31 of 31", "Order 42 charged once"]);
@@ -150,7 +150,7 @@ fn a_replaced_review_keeps_its_progress_apart_and_says_so() {
 fn a_followed_course_keeps_its_score_and_its_stop() {
     let page = opened("course-followed-with-score");
     assert_eq!(
-        (page.cx.progress.followed.lessons.len(), &page.cx.progress.finished_lessons[..]),
+        (page.cx.progress.followed().lessons.len(), page.cx.progress.finished_lessons()),
         (4, &["double-spend".to_owned()][..])
     );
     assert_shows(&page, &["Continue", "The lock that expired", "You stopped at part 3"]);
@@ -225,7 +225,7 @@ fn a_progress_file_adds_a_finished_lesson_and_a_stop() {
     let mut page = fresh();
     // The page knows a progress file by its content, wherever it is opened.
     page.send(CodeMessage::Keep(PROGRESS.to_owned()));
-    assert_eq!(page.cx.progress.finished_lessons, ["double-spend"]);
+    assert_eq!(page.cx.progress.finished_lessons(), ["double-spend"]);
     assert_shows(&page, &["Continue", "The lock that expired", "You stopped at part 3"]);
 }
 

@@ -33,7 +33,7 @@ fn every_session_keeps_all_that_it_had() {
     assert_eq!(sessions.len(), 9);
     for name in sessions {
         let page = RELEASE.opened(&name);
-        assert_eq!(page.cx.notice, None, "{name}");
+        assert_eq!(page.cx.notice(), None, "{name}");
         assert_keeps_session(
             &page,
             records(&RELEASE.read(&format!("{name}.session"))).into(),

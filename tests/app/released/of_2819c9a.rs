@@ -34,7 +34,7 @@ fn every_session_keeps_all_that_it_had() {
     assert_eq!(sessions.len(), 9);
     for name in sessions {
         let page = RELEASE.opened(&name);
-        assert_eq!(page.cx.notice, None, "{name}");
+        assert_eq!(page.cx.notice(), None, "{name}");
         // A draft that was presented, but is not among the own lessons, is restored from its text and has no id.
         let then = RELEASE
             .read(&format!("{name}.session"))

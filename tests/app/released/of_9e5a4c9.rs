@@ -40,7 +40,7 @@ fn every_link_opens_what_was_shared() {
     for [name, kind, link, fingerprint] in table("links.tsv") {
         let page = followed(fresh(), &link);
         let has_run = fingerprint != "-";
-        assert_eq!(page.cx.notice, has_run.then_some(Notice::Opened), "{name}");
+        assert_eq!(page.cx.notice(), has_run.then_some(Notice::Opened), "{name}");
         if has_run {
             assert_eq!(page.run().look().fingerprint().to_string(), fingerprint, "{name}");
         }
@@ -55,7 +55,7 @@ fn every_session_keeps_all_that_it_had() {
     assert_eq!(sessions.len(), 9);
     for [name, kind, ..] in sessions {
         let page = opened(&name);
-        assert_eq!(page.cx.notice, None, "{name}");
+        assert_eq!(page.cx.notice(), None, "{name}");
         assert_keeps_session(&page, records(&read(&format!("{name}.session"))).into(), &name);
         assert_shows_as_then(&page, &name, &kind);
     }
@@ -85,7 +85,7 @@ fn a_live_cluster_keeps_its_deposits_and_its_crash() {
 #[test]
 fn a_rush_hour_has_left_progress_and_the_playground_as_they_were() {
     let page = opened("left-at-rush-hour-zh");
-    assert_eq!(page.cx.progress.finished_lessons.len(), 4);
+    assert_eq!(page.cx.progress.finished_lessons().len(), 4);
     let mut free_play =
         page.cx.runs.iter().map(|(_, run)| run).filter(|run| run.lesson_state().is_none());
     let run =
@@ -125,7 +125,7 @@ fn a_class_keeps_its_results() {
 fn a_progress_file_adds_four_finished_lessons_and_a_stop() {
     let mut page = fresh();
     page.send(CodeMessage::Keep(read("faultline-progress.json")));
-    assert_eq!(page.cx.progress.finished_lessons.len(), 4);
+    assert_eq!(page.cx.progress.finished_lessons().len(), 4);
     assert_shows(
         &page,
         &["Continue", "The coordinator who never came back", "You stopped at part 2"],

@@ -33,7 +33,7 @@ fn every_session_keeps_all_that_it_had() {
         "wrong-fix",
     ] {
         let page = RELEASE.opened(name);
-        assert_eq!(page.cx.notice, None, "{name}");
+        assert_eq!(page.cx.notice(), None, "{name}");
         assert_keeps_session(
             &page,
             records(&RELEASE.read(&format!("{name}.session"))).into(),
@@ -46,7 +46,7 @@ fn every_session_keeps_all_that_it_had() {
 fn a_course_keeps_its_title_and_a_class_its_results() {
     let link = RELEASE.read("course-link.txt");
     let (_, fragment) = link.trim().split_once('#').expect("a fragment");
-    assert_eq!(followed(fresh(), fragment).cx.progress.followed.title, TITLE);
+    assert_eq!(followed(fresh(), fragment).cx.progress.followed().title, TITLE);
     let planner = followed(RELEASE.opened("trainer-course-lesson-homework"), "teach");
     assert_eq!(saved(&planner, "progress")["coursework"]["titles"]["planned"], TITLE);
     assert_shows(&planner, &["Our March outage"]);

@@ -15,12 +15,17 @@ use crate::own_code::program::Raised;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Grade {
     /// The fix fails on the lesson's own run.
+    #[serde(rename = "Fails")]
     Fails,
     /// The fix survives the lesson's run, but the search breaks it.
+    #[serde(rename = "Broken")]
     Broken,
     /// The fix survives the attack, but another lesson's problem remains.
+    #[serde(rename = "Remains")]
     Remains,
+    #[serde(rename = "Holds")]
     Holds,
+    #[serde(rename = "Undecided")]
     Undecided,
 }
 

@@ -9,10 +9,12 @@ use super::words::{Line, Words};
 
 /// The main picture on the page. With `Stage`, the timeline is only a narrow strip below it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
 pub enum View {
+    #[serde(rename = "stage")]
     Stage,
+    #[serde(rename = "both")]
     Both,
+    #[serde(rename = "timeline")]
     Timeline,
 }
 

@@ -24,40 +24,49 @@ pub enum FixStanding {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FixVerdict {
     /// The result of the mistake's own attack.
+    #[serde(rename = "grade")]
     pub grade: Grade,
-    #[serde(default)]
+    #[serde(rename = "is_conditional", default)]
     pub(super) is_conditional: bool,
     /// Whether a wider search gave up.
-    #[serde(default)]
+    #[serde(rename = "is_cut_short", default)]
     pub(super) is_cut_short: bool,
     /// Whether the fix's own mistake still does harm in the user's result.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[serde(rename = "leaves_mistake", default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) leaves_mistake: bool,
     /// The script of the run that breaks the fix, or else shows its condition or what remains, up to the damage.
+    #[serde(rename = "run")]
     pub run: Option<String>,
     /// The names of the laws that a search broke under the fix. The first is that of `run`.
-    #[serde(default)]
+    #[serde(rename = "laws", default)]
     pub laws: Vec<String>,
     /// The lesson about the problem that the fix leaves unsolved.
+    #[serde(rename = "lesson")]
     pub lesson: Option<String>,
-    #[serde(default)]
+    #[serde(rename = "states", default)]
     pub states: u64,
+    #[serde(rename = "headline")]
     pub(super) headline: Translations,
+    #[serde(rename = "sentence")]
     pub(super) sentence: Translations,
-    #[serde(default)]
+    #[serde(rename = "remarks", default)]
     pub(super) remarks: Translations,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "remains", default, skip_serializing_if = "Option::is_none")]
     pub(super) remains: Option<RemainingHarm>,
+    #[serde(rename = "bounds")]
     pub(super) bounds: Translations,
 }
 
 /// The easiest way to do a harm that does not count against the fix.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct RemainingHarm {
+    #[serde(rename = "sentence")]
     pub(super) sentence: Translations,
     /// The mistakes or the limit to blame. Their ids change between releases, so a stored verdict's mean nothing.
+    #[serde(rename = "guilty")]
     pub(super) guilty: Vec<MistakeId>,
     /// Whether the verdict's `run` and `lesson` are about this harm.
+    #[serde(rename = "has_run")]
     pub(super) has_run: bool,
 }
 

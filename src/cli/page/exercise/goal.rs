@@ -33,9 +33,12 @@ const RESULTS: [Text; 3] = [
 /// A try that the server has replayed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct JudgedTry {
+    #[serde(rename = "made")]
     made: GoalMove,
+    #[serde(rename = "is_won")]
     pub(super) is_won: bool,
     /// The order of statements as text, with a node's consecutive statements grouped: `app-a SELECT → app-b SELECT, UPDATE`.
+    #[serde(rename = "order")]
     order: Option<String>,
 }
 
@@ -81,11 +84,15 @@ fn name_order(run: &Timeline) -> String {
 /// One goal in one class.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct ClassTries {
+    #[serde(rename = "title")]
     title: Bilingual,
+    #[serde(rename = "task")]
     task: Bilingual,
     /// The goal's slide on the projector, or `None` if the projector shows something else.
+    #[serde(rename = "slide")]
     pub(super) slide: Option<GoalSlide>,
     /// Each device's different tries, up to its first win.
+    #[serde(rename = "tries")]
     tries: BTreeMap<String, Vec<JudgedTry>>,
 }
 

@@ -39,17 +39,21 @@ pub(in crate::cli::page) struct Gradebook(Vec<ExerciseRecord>);
 /// One exercise in one class.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct ExerciseRecord {
+    #[serde(rename = "id")]
     id: String,
+    #[serde(rename = "round")]
     round: u32,
     /// The devices that have begun, each with the group of its first solution.
+    #[serde(rename = "devices")]
     devices: BTreeMap<String, Option<usize>>,
     /// The solution with the shortest script in each group.
+    #[serde(rename = "groups")]
     groups: Vec<Solution>,
     /// For each device, the index of the fix that it picked first, or the number of hints that it has taken.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(rename = "efforts", default, skip_serializing_if = "BTreeMap::is_empty")]
     efforts: BTreeMap<String, usize>,
     /// The tries, if the exercise is a lesson's goal. `groups` and `efforts` are then empty.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "goal", skip_serializing_if = "Option::is_none")]
     goal: Option<ClassTries>,
 }
 

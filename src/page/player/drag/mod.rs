@@ -116,7 +116,7 @@ impl Player {
             _ if self.has_tray(cx) => HeldFault::take(self, cx, source, room),
             _ => return,
         };
-        cx.notice = held.is_none().then(|| Notice::Plain(NO_SPOT.say(cx.lang()).into()));
+        cx.set_notice(held.is_none().then(|| Notice::Plain(NO_SPOT.say(cx.lang()).into())));
         if let Some(held) = held {
             self.stop();
             self.open_panel(cx, Rc::new(held));
@@ -139,7 +139,7 @@ impl Panel for HeldFault {
         self.run == *player.run(cx)
             && self.lang == cx.lang()
             && !player.is_playing()
-            && cx.dialog.is_none()
+            && cx.dialog().is_none()
             && (player.has_tray(cx) || player.hands_out_fault(cx))
     }
 

@@ -141,7 +141,7 @@ fn a_move_that_keeps_a_later_fault_from_happening_says_so() {
         assert_eq!(held(&page).outcome().unwrap().lacks_a_fault, is_lacking);
     }
     send(&mut page, DragMessage::Drop);
-    let said = say::notice(page.cx.lang(), &[], page.cx.notice.as_ref().unwrap());
+    let said = say::notice(page.cx.lang(), &[], page.cx.notice().as_ref().unwrap());
     assert!(page.run().lacks_a_fault && said.starts_with("Left out: "), "{said}");
 }
 

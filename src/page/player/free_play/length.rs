@@ -215,7 +215,7 @@ impl Player {
             && self.shows_own_run(cx)
             && !is_live
             && !self.is_story_covered()
-            && cx.dialog != Some(Dialog::Settings)
+            && cx.dialog() != Some(Dialog::Settings)
             && self.run(cx).look().len() <= MOST_STEPS
     }
 

@@ -26,17 +26,19 @@ use tasks::{Task, tasks};
 #[serde(default)]
 pub(crate) struct Guide {
     /// The id of the lesson that free play was opened from.
+    #[serde(rename = "lesson")]
     pub(crate) lesson: Option<String>,
     /// Whether free play was opened from that lesson's closing challenge.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[serde(rename = "is_challenged", skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_challenged: bool,
     /// The [id](Task::id) of the chosen task.
+    #[serde(rename = "task")]
     pub(crate) task: Option<String>,
     /// The names and values of the switches that the learner has flipped. No task sets them back.
     #[serde(rename = "switches")]
     pub(crate) flipped: Vec<(String, String)>,
     /// The id of the level, or `Checks::YOUR_CODE`, whose checks have found the run.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "checked", skip_serializing_if = "Option::is_none")]
     pub(crate) checked: Option<String>,
 }
 

@@ -129,7 +129,8 @@ impl Player {
         if self.run(cx).draft.is_some() {
             self.change(cx, run::drop_unprompted_future);
         }
-        cx.notice = self.change(cx, give).err().map(Notice::Refused);
+        let refused = self.change(cx, give).err().map(Notice::Refused);
+        cx.set_notice(refused);
         if let Some(before) = before.filter(|it| it.position != self.run(cx).look().position()) {
             self.run_mut(cx).remember(before);
         }
@@ -188,7 +189,7 @@ impl Player {
         let task = self.run(cx).tasks().into_iter().nth(nth);
         let performed = task.as_ref().and_then(|task| task.performed(&self.run(cx).look()));
         let Some((task, mut run)) = task.zip(performed) else {
-            cx.notice = Some(Notice::NoChance);
+            cx.notify(Notice::NoChance);
             return;
         };
         let start = run.position();
@@ -200,7 +201,7 @@ impl Player {
         self.run_mut(cx).guide.task = Some(task.id());
         // A suggestion has a setup of its own, which must not count as the draft's.
         self.run_mut(cx).draft.take_if(|_| task.attack().is_some());
-        cx.notice = (!is_complete).then_some(Notice::NoChance);
+        cx.set_notice((!is_complete).then_some(Notice::NoChance));
         self.close_menu();
     }
 
@@ -293,7 +294,7 @@ impl Player {
                 drop(old);
                 let wait = new.next_in().map_or(wait, |next| next.min(wait));
                 match new.give(wait, &instruction, None).err() {
-                    Some(why) => cx.notice = Some(Notice::Refused(why)),
+                    Some(why) => cx.notify(Notice::Refused(why)),
                     None => self.revise(cx, (new, lapses)),
                 }
                 self.react(cx);
@@ -342,10 +343,11 @@ impl Player {
         match press {
             // Steady deposits add no entries to the undo history.
             Some(Ok(RequestAction::Give(deposit))) => {
-                cx.notice = self
+                let refused = self
                     .change(cx, |run| run.give(Span::ZERO, &deposit, None))
                     .err()
                     .map(Notice::Refused);
+                cx.set_notice(refused);
             }
             Some(Err(obstacle)) if !RequestButton::is_limit(&obstacle) => {}
             _ => self.playback.streams = false,
@@ -379,7 +381,7 @@ impl Player {
         } else {
             self.open(cx, run);
         }
-        cx.notice = notice;
+        cx.set_notice(notice);
     }
 
     pub(crate) fn put(&mut self, cx: &mut PageCx, run: Run) {

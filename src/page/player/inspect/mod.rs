@@ -21,12 +21,16 @@ pub(crate) const SCRIPT: Text = Text::new("Script", "脚本");
 
 /// A tab of Inspect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
 pub enum InspectTab {
+    #[serde(rename = "steps")]
     Steps,
+    #[serde(rename = "laws")]
     Laws,
+    #[serde(rename = "node")]
     Node,
+    #[serde(rename = "history")]
     History,
+    #[serde(rename = "script")]
     Script,
 }
 
@@ -50,18 +54,14 @@ impl Player {
     /// review hides all tabs.
     pub(crate) fn inspected(&self, cx: &PageCx) -> Option<InspectTab> {
         let run = self.run(cx);
-        if run.lesson_state().is_some() && !cx.preferences.shows_tools
-            || run.review_task().is_some()
-        {
-            return None;
-        }
-        cx.preferences.inspect_tab
+        cx.preferences
+            .inspect_tab(run.lesson_state().is_some())
+            .filter(|_| run.review_task().is_none())
     }
 
     /// Opens Inspect at a tab, or closes it.
     pub(crate) fn inspect(&mut self, cx: &mut PageCx, tab: Option<InspectTab>) {
-        cx.preferences.shows_tools =
-            tab.is_some() && (cx.preferences.shows_tools || self.run(cx).lesson_state().is_some());
-        cx.preferences.inspect_tab = tab;
+        let is_in_lesson = self.run(cx).lesson_state().is_some();
+        cx.preferences.inspect(tab, is_in_lesson);
     }
 }

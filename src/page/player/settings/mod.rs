@@ -156,7 +156,7 @@ fn slider_id(earlier: &[Sweep], sweep: &Sweep) -> String {
 impl Player {
     /// Keeps the sliders in step with the run while Settings is open, and asks for their tracks.
     pub(crate) fn renew_sliders(&mut self, cx: &mut PageCx) {
-        if cx.dialog == Some(Dialog::Settings) {
+        if cx.dialog() == Some(Dialog::Settings) {
             return self.ask_for_tracks(cx);
         }
         self.sliders.close(&mut cx.jobs);

@@ -80,10 +80,11 @@ pub(crate) fn timeline_place(
 impl Player {
     /// Tells whether the timeline stands beside the stage. In a lesson it does only if the user has chosen that.
     fn shows_brief_timeline(&self, cx: &PageCx) -> bool {
-        let is_default = cx.preferences.view.is_none()
+        let is_default = cx.preferences.view().is_none()
             && self.run(cx).lesson_state().is_none()
             && self.run(cx).script().is_none();
-        (is_default || cx.preferences.view == Some(View::Both)) && self.cover() < Coverage::Picture
+        (is_default || cx.preferences.view() == Some(View::Both))
+            && self.cover() < Coverage::Picture
     }
 }
 
@@ -116,6 +117,6 @@ impl Player {
     pub(crate) fn shows_goal_lanes(&self, cx: &PageCx) -> bool {
         let has_tried =
             || self.run(cx).lesson_state().is_some_and(|lesson_state| lesson_state.shows_own_try());
-        self.hands_out_fault(cx) && !(cx.preferences.view == Some(View::Timeline) && has_tried())
+        self.hands_out_fault(cx) && !(cx.preferences.view() == Some(View::Timeline) && has_tried())
     }
 }

@@ -82,7 +82,7 @@ pub(crate) fn transport(player: &Player, cx: &PageCx, leads_on: bool) -> Html {
                     <span class="count" data-short={format!("{here}/{last}")}>{ step_of(lang, here, last) }</span>
                 </p>
                 <div class="group minor">
-                    { speed_choice(cx.preferences.speed, lang) }
+                    { speed_choice(cx.preferences.speed(), lang) }
                 </div>
         </section>
     }

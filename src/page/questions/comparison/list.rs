@@ -83,7 +83,7 @@ impl RivalList {
 pub(super) fn open_rival_list(player: &mut Player, cx: &mut PageCx) {
     close_weak_spots(player, cx);
     player.stop();
-    cx.dialog = None;
+    cx.close_dialog();
     let (lang, mine) = (cx.lang(), finished_copy(player, cx));
     let before = run_before(player, cx)
         .map(|(title, script)| RivalRow::new(RivalGroup::Before, title.say(lang).into(), script));
@@ -196,7 +196,7 @@ impl Panel for RivalList {
     /// Closes the list if the user has left its screen, and rebuilds it if the runs or the language have changed.
     fn follow(&self, player: &mut Player, cx: &mut PageCx) -> bool {
         let stays =
-            self.route == player.run(cx).route() && cx.dialog.is_none() && !player.is_playing();
+            self.route == player.run(cx).route() && cx.dialog().is_none() && !player.is_playing();
         let has_runs = self.runs.iter().map(|(id, run)| (*id, run)).eq(cx.runs.iter());
         if stays && (!has_runs || self.lang != cx.lang()) {
             open_rival_list(player, cx);

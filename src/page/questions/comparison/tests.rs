@@ -82,10 +82,10 @@ fn a_comparison_is_the_same_after_a_reload_and_in_another_browser() {
             (headings(&other), other.cx.runs.count()),
             (headings(&page), page.cx.runs.count())
         );
-        assert_eq!(other.cx.notice, None);
+        assert_eq!(other.cx.notice(), None);
     }
     let cut_off = visit(&address[..address.len() - 9]);
-    assert!(compared(cut_off.player()).is_none() && cut_off.cx.notice.is_some());
+    assert!(compared(cut_off.player()).is_none() && cut_off.cx.notice().is_some());
 }
 
 #[test]

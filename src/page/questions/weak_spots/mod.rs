@@ -351,7 +351,7 @@ impl Panel for ShownMap {
             Rc::make_mut(&mut shown.map).extend(news);
         } else {
             close_weak_spots(player, cx);
-            cx.notice = Some(Notice::NoLab);
+            cx.notify(Notice::NoLab);
         }
     }
 

@@ -128,7 +128,7 @@ impl YourCode {
             player.open(cx, run);
         }
         if !opened.unmet.is_empty() {
-            cx.notice = Some(Notice::Unmet(opened.unmet.clone()));
+            cx.notify(Notice::Unmet(opened.unmet.clone()));
         }
     }
 

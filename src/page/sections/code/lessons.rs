@@ -47,7 +47,7 @@ impl YourCode {
                     self.swap_text(cx, text);
                 }
                 self.show_editor(cx);
-                cx.notice = Some(Notice::Plain(why));
+                cx.notify(Notice::Plain(why));
             }
             Ok(lesson) => {
                 if is_edited {

@@ -14,8 +14,11 @@ use crate::page::sections::progress::item::{Item, set};
 /// One choice in a lesson, or one mark, hint or win in a review.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Answer {
+    #[serde(rename = "lesson")]
     lesson: String,
+    #[serde(rename = "question")]
     question: String,
+    #[serde(rename = "choice")]
     choice: String,
 }
 

@@ -127,7 +127,7 @@ impl Learn {
         if is_replaced {
             cx.leave_course();
         }
-        let undo = cx.notice.take_if(|_| is_replaced);
+        let undo = cx.notice().filter(|_| is_replaced);
         cx.progress.followed = plan;
         match cx.progress.next_in_course(was_followed) {
             Some(id)
@@ -142,7 +142,8 @@ impl Learn {
                 self.open(cx, &Route::Home(Section::Learn));
             }
         }
-        cx.notice = undo.or(cx.notice.take());
+        let notice = undo.or(cx.notice());
+        cx.set_notice(notice);
     }
 
     /// Forgets the stops, answers, goals and scores of the course's lessons, and opens the first.

@@ -9,10 +9,12 @@ use crate::page::player::saved_timeline::{
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct GoalWork {
+    #[serde(rename = "lesson")]
     pub(crate) lesson: String,
     /// The tries. Two misses among them unlock the hint.
+    #[serde(rename = "tries")]
     tries: Vec<GoalTry>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "win", skip_serializing_if = "Option::is_none")]
     win: Option<SavedTimeline>,
 }
 

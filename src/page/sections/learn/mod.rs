@@ -160,7 +160,8 @@ impl Screens for Learn {
         };
         self.screen = screen.unwrap_or(LearnScreen::Map);
         if let Err(why) = screen {
-            cx.notice = Some(Notice::Link(why.say(cx.lang()).into()));
+            let notice = Notice::Link(why.say(cx.lang()).into());
+            cx.notify(notice);
         }
         if self.screen != LearnScreen::Map {
             self.run_screen.player.uncover(cx);

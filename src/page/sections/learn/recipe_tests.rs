@@ -79,7 +79,7 @@ fn a_released_session_opens_its_recipe_as_a_lesson_at_the_same_run_and_step() {
         let reloaded = saved::restore(&saved::save(&page), fresh()).unwrap();
         for page in [page, reloaded] {
             assert_eq!(
-                (place(&page), &page.cx.notice),
+                (place(&page), &page.cx.notice()),
                 ((format!("learn/{RECIPE}/{part}"), step), &None)
             );
             let lesson_state = page.run().lesson_state().unwrap();

@@ -262,7 +262,7 @@ fn a_progress_file_among_lesson_files_is_not_taken_for_a_lesson() {
     assert!(
         state.cx.progress.has_done("the-herd")
             && state.typed_in(Editor::Script).is_none()
-            && state.cx.notice.is_none()
+            && state.cx.notice().is_none()
     );
 }
 

@@ -14,8 +14,10 @@ const STALE_MS: u64 = 10 * MINUTE_MS;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Countdown {
     /// The slide's id, so that returning from another slide does not restart the countdown.
+    #[serde(rename = "slide")]
     slide: String,
     /// The end, in milliseconds on the browser's clock.
+    #[serde(rename = "ends_ms")]
     pub(crate) ends_ms: u64,
 }
 

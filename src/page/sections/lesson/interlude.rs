@@ -31,7 +31,7 @@ impl RunScreen {
 
     /// Goes to the part's next or previous screen. Returns `false` if the press leaves the part.
     pub(crate) fn turn_within_part(&mut self, cx: &mut SectionCx, onward: bool) -> bool {
-        let is_covered = cx.dialog.is_some() || self.slide_position != SlidePosition::Lesson;
+        let is_covered = cx.dialog().is_some() || self.slide_position != SlidePosition::Lesson;
         let Some(lesson_state) = self.run(cx).lesson_state() else { return false };
         if is_covered || onward && self.player.is_under_way(cx) {
             return false;

@@ -44,7 +44,7 @@ impl RunScreen {
         if cx.classroom.class.is_none()
             && (self.run(cx).is_at_prologue() || is_shown && self.is_at_opening(cx))
         {
-            cx.dialog = Some(Dialog::Class);
+            cx.open_dialog(Dialog::Class);
         }
         let class = cx
             .classroom

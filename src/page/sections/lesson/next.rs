@@ -78,7 +78,7 @@ impl RunScreen {
         } else if cx.leads() {
             self.lead(cx, onward, was_warned);
         } else if clicks_on && self.is_asking(cx) && !was_warned {
-            cx.notice = Some(Notice::Asking);
+            cx.notify(Notice::Asking);
         } else if clicks_on && self.run(cx).is_at_end() {
             self.open_next(cx);
         } else {

@@ -191,7 +191,7 @@ impl RunScreen {
 
     pub(crate) fn open_lesson(&mut self, cx: &mut SectionCx, id: &str) {
         let Some(run) = begin(id, cx.window.reduces_motion) else {
-            cx.notice = Some(Notice::NothingFurther);
+            cx.notify(Notice::NothingFurther);
             return;
         };
         // Playing the cover would reveal the goal's solution. The first screen's films are the exception.
@@ -241,6 +241,6 @@ impl SectionCx {
 impl RunScreen {
     /// Tells whether a lesson's paragraphs are shown. A projector has only sentences.
     pub(crate) fn shows_more(&self, cx: &PageCx) -> bool {
-        cx.preferences.wants_more && !cx.is_presenting() && !self.run(cx).is_at_prologue()
+        cx.preferences.wants_more() && !cx.is_presenting() && !self.run(cx).is_at_prologue()
     }
 }

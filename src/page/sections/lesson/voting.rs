@@ -69,7 +69,7 @@ impl RunScreen {
 
     /// Handles a press of the slide clicker. `was_warned` means that the previous press stopped at the open vote.
     pub(crate) fn lead(&mut self, cx: &mut SectionCx, onward: bool, was_warned: bool) {
-        if cx.dialog.take().is_some() {
+        if cx.close_dialog() {
             return; // the invitation
         }
         let (asks, answers, votes) = self.run(cx).lesson_state().map_or((false, false, 0), |it| {
@@ -80,7 +80,7 @@ impl RunScreen {
             (Some(Phase::Answered | Phase::Reading), true) if asks => QuestionPhase::Asked,
             // Some clickers send two presses for one.
             (Some(Phase::Open), true) if votes == 0 && !was_warned => {
-                cx.notice = Some(Notice::Asking);
+                cx.notify(Notice::Asking);
                 return;
             }
             (Some(Phase::Open), true) => QuestionPhase::Counted,

@@ -16,9 +16,12 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Deletion {
     /// The time, which is also the deletion's id.
+    #[serde(rename = "at")]
     pub(super) at: u64,
+    #[serde(rename = "what")]
     pub(super) what: Deleted,
     /// The deleted items, and the earlier versions of those that referred to them.
+    #[serde(rename = "items")]
     items: Vec<Item>,
 }
 
@@ -31,7 +34,7 @@ impl SectionCx {
         let (items, now) = (self.progress.items(), self.now());
         let earlier = Rc::make_mut(&mut self.progress.history).stamp(items, now);
         if let Some(Deletion { at, what, .. }) = self.put_in_bin(what, earlier) {
-            self.notice = Some(Notice::Deleted(what, at));
+            self.notify(Notice::Deleted(what, at));
         }
     }
 

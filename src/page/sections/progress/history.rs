@@ -13,14 +13,15 @@ pub(crate) type Stamps = BTreeMap<String, Stamp>;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Stamp {
+    #[serde(rename = "changed")]
     changed: u64,
-    #[serde(skip_serializing_if = "is_never")]
+    #[serde(rename = "deleted", skip_serializing_if = "is_never")]
     deleted: u64,
     /// The last time that a file or the bin brought the item.
-    #[serde(skip_serializing_if = "is_never")]
+    #[serde(rename = "revived", skip_serializing_if = "is_never")]
     revived: u64,
     /// While the other tabs have not got this stamp: the time of the last change that they have.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "unsaved_since", skip_serializing_if = "Option::is_none")]
     unsaved_since: Option<u64>,
 }
 

@@ -26,41 +26,63 @@ use crate::page::sections::teach::homework::marking::HandInError;
 
 /// The smallest part of progress that changes, and is deleted, by itself. Progress files store it.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
 pub(crate) enum Item {
     /// The id of a finished lesson.
+    #[serde(rename = "done")]
     Done(String),
+    #[serde(rename = "stop")]
     Stop(Stop),
+    #[serde(rename = "answer")]
     Answer(Answer),
     /// A lesson's id, and the questions that it had when it was answered.
+    #[serde(rename = "questions")]
     Questions(String, Vec<String>),
+    #[serde(rename = "goal")]
     Goal(GoalWork),
+    #[serde(rename = "score")]
     Score(Score),
+    #[serde(rename = "picks")]
     Picks(Box<Attempts>),
+    #[serde(rename = "level")]
     Level(LevelWork),
+    #[serde(rename = "draft")]
     Draft(BegunDraft),
     /// The course or reading path that Learn follows.
+    #[serde(rename = "followed")]
     Followed(Course),
     /// A student's name, the tasks of their homework, and their work on one exercise.
+    #[serde(rename = "name")]
     Name(String),
+    #[serde(rename = "tasks")]
     Tasks(Vec<String>),
+    #[serde(rename = "exercise")]
     Exercise(Work),
     /// The trainer's own course.
+    #[serde(rename = "planned")]
     Planned(Course),
     /// The text of an own lesson or slide.
+    #[serde(rename = "lesson")]
     Lesson(String),
+    #[serde(rename = "tally")]
     Tally(Box<Tally>),
     /// The tasks that the trainer has set.
+    #[serde(rename = "set_tasks")]
     SetTasks(Vec<String>),
+    #[serde(rename = "hand_in")]
     HandIn(Homework),
+    #[serde(rename = "complaint")]
     Complaint(HandInError),
+    #[serde(rename = "deletion")]
     Deletion(Deletion),
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Course {
+    #[serde(rename = "link")]
     link: String,
+    #[serde(rename = "minutes")]
     minutes: usize,
+    #[serde(rename = "title")]
     pub(super) title: String,
 }
 
@@ -187,7 +209,7 @@ impl Progress {
 
 impl SectionCx {
     /// Removes the items that are `gone` and puts in the `new` ones. The open lesson follows.
-    pub(super) fn replace_items(&mut self, gone: &[Item], new: &[Item]) {
+    pub(crate) fn replace_items(&mut self, gone: &[Item], new: &[Item]) {
         for (items, is_kept) in [(gone, false), (new, true)] {
             items.iter().for_each(|item| self.set_item(item.clone(), is_kept));
         }

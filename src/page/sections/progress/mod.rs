@@ -7,6 +7,7 @@ pub(crate) mod bin;
 pub(crate) mod file;
 pub(crate) mod history;
 pub(crate) mod item;
+pub(crate) mod saved;
 pub(crate) mod storage_warning;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -14,8 +15,10 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
+use faultline_engine::catalog::Entry;
 use faultline_kernel::sorted;
 use faultline_lessons::Bookmark;
+use faultline_lessons::drafts::FirstDraft;
 use faultline_lessons::plan::Plan;
 
 use super::SectionCx;
@@ -28,46 +31,94 @@ use super::playground::draft::progress::DraftProgress;
 use super::teach::homework::Homework;
 use super::teach::homework::marking::Marking;
 use crate::class::results::Tally;
+use crate::page::player::cx::FixEvent;
 use bin::Deletion;
 use file::{Added, FileError};
 use history::History;
 use item::Item;
 
+/// Only the sections see its fields. The shell stores it as a [`saved::SavedProgress`].
 #[derive(Clone, Default, PartialEq)]
 pub struct Progress {
     /// The ids of the lessons that were followed to their end.
-    pub finished_lessons: Vec<String>,
-    pub(crate) stops: Stops,
+    pub(super) finished_lessons: Vec<String>,
+    pub(super) stops: Stops,
     /// The answers given, by lesson id.
-    pub(crate) answers: Vec<(String, Bookmark)>,
-    pub(crate) goals: Vec<GoalWork>,
-    pub(crate) scores: Vec<Score>,
-    pub(crate) fixes: AttemptsByLesson,
-    pub(crate) repairs: Repairs,
-    pub(crate) drafts: DraftProgress,
+    pub(super) answers: Vec<(String, Bookmark)>,
+    pub(super) goals: Vec<GoalWork>,
+    pub(super) scores: Vec<Score>,
+    pub(super) fixes: AttemptsByLesson,
+    pub(super) repairs: Repairs,
+    pub(super) drafts: DraftProgress,
     /// The course that Learn follows, opened from a link. An empty plan means all lessons.
-    pub followed: Plan,
-    pub(crate) homework: Homework,
+    pub(super) followed: Plan,
+    pub(super) homework: Homework,
     /// The trainer's own course.
-    pub(crate) planned: Plan,
+    pub(super) planned: Plan,
     /// The ids of the lessons that the user keeps.
-    pub(crate) own_lessons: Vec<&'static str>,
+    pub(super) own_lessons: Vec<&'static str>,
     /// The answers of all classes.
-    pub(crate) results: Vec<Tally>,
-    pub(crate) marking: Marking,
-    pub(crate) history: Rc<History>,
+    pub(super) results: Vec<Tally>,
+    pub(super) marking: Marking,
+    pub(super) history: Rc<History>,
     /// The deletions, the latest last.
-    pub(crate) bin: Vec<Deletion>,
-    /// Whether the last attempt to save has failed.
-    pub(crate) is_unsaved: bool,
+    bin: Vec<Deletion>,
+    is_unsaved: bool,
     /// The result of opening a file, until its home is left.
-    pub(crate) opened: Option<Result<Added, FileError>>,
+    pub(super) opened: Option<Result<Added, FileError>>,
 }
 
 impl Progress {
-    /// Takes the present items as unchanged, as after a restore.
-    pub(crate) fn begin_history(&mut self, stamps: history::Stamps) {
-        self.history = Rc::new(History::new(stamps, self.items()));
+    pub fn finished_lessons(&self) -> &[String] {
+        &self.finished_lessons
+    }
+
+    pub fn followed(&self) -> &Plan {
+        &self.followed
+    }
+
+    pub(crate) fn own_lessons(&self) -> &[&'static str] {
+        &self.own_lessons
+    }
+
+    #[cfg(test)]
+    pub(crate) fn results(&self) -> &[Tally] {
+        &self.results
+    }
+
+    /// Returns whether the last attempt to save has failed.
+    pub(crate) fn is_unsaved(&self) -> bool {
+        self.is_unsaved
+    }
+
+    pub(crate) fn history(&self) -> &Rc<History> {
+        &self.history
+    }
+
+    /// Marks all changes as saved, before the session is written.
+    pub(crate) fn begin_saving(&mut self) {
+        Rc::make_mut(&mut self.history).mark_saved();
+        self.is_unsaved = false;
+    }
+
+    /// Takes back [`Progress::begin_saving`], given the history from before it.
+    pub(crate) fn fail_to_save(&mut self, before: Rc<History>) {
+        (self.history, self.is_unsaved) = (before, true);
+    }
+
+    /// Returns a copy that compares equal as long as there is nothing new to save.
+    pub(crate) fn without_bookkeeping(&self) -> Progress {
+        Progress { history: Rc::default(), is_unsaved: false, ..self.clone() }
+    }
+
+    pub(crate) fn forget_opened_file(&mut self) {
+        self.opened = None;
+    }
+
+    pub(crate) fn note_fix(&mut self, entry: &'static Entry, event: &FixEvent, now: u64) {
+        if let Some(draft) = FirstDraft::of(entry) {
+            self.drafts.note_fix(&draft, event, now);
+        }
     }
 }
 

@@ -109,8 +109,10 @@ impl Teach {
                 cx.window.mode = DisplayMode::Presented;
                 cx.enter(Section::Teach);
                 self.run_screen.begin_course(cx, plan);
-                cx.dialog =
-                    (cx.classroom.class.is_some() && cx.has_class_voted()).then_some(Dialog::Class);
+                cx.close_dialog();
+                if cx.classroom.class.is_some() && cx.has_class_voted() {
+                    cx.open_dialog(Dialog::Class);
+                }
                 cx.begin_class();
             }
             TeachMessage::Resume => {
@@ -129,7 +131,8 @@ impl Teach {
             }
             TeachMessage::ShowNewLesson => {
                 self.open(cx, &Route::Home(Section::Teach));
-                (cx.notice, self.has_new_lesson) = (None, true);
+                cx.set_notice(None);
+                self.has_new_lesson = true;
             }
             TeachMessage::NewLessonShown => self.has_new_lesson = false,
             TeachMessage::RemoveLesson(id) => {
@@ -153,7 +156,7 @@ impl Teach {
                     lessons.push(slide.id);
                 }
             }
-            Err(why) => cx.notice = Some(Notice::Plain(why)),
+            Err(why) => cx.notify(Notice::Plain(why)),
         }
     }
 }

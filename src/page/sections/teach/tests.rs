@@ -82,7 +82,7 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
     page.send(TeachMessage::Present(page.cx.progress.planned.clone()));
     page.send(ClassMessage::CountHands);
     let mut slides = Vec::new();
-    while page.cx.notice != Some(Notice::LastLesson) {
+    while page.cx.notice() != Some(Notice::LastLesson) {
         if page.run_screen().phase(&page.cx) == Some(Phase::Open) {
             page.send(ClassMessage::Vote { choice: 0, count: 2 });
             page.send(ClassMessage::Vote { choice: 1, count: 1 });
@@ -125,12 +125,12 @@ fn a_link_to_a_course_brings_its_own_lessons_along() {
     let mut student = State::new(Lang::En, true);
     student.send(PageMessage::Follow(link.clone()));
     assert_eq!(
-        (&student.cx.progress.followed, &student.cx.progress.own_lessons, &student.cx.notice),
+        (&student.cx.progress.followed, &student.cx.progress.own_lessons, &student.cx.notice()),
         (&trainer.cx.progress.followed, &trainer.cx.progress.own_lessons, &None)
     );
     student.send(PageMessage::Follow(link[..link.len() - 9].into()));
     assert!(
-        matches!(student.cx.notice, Some(Notice::Linked(_))),
+        matches!(student.cx.notice(), Some(Notice::Linked(_))),
         "a link that was cut off says so"
     );
 }
@@ -353,7 +353,7 @@ fn the_first_draft_is_a_lesson_that_arrives_in_teach() {
         page.send(TeachMessage::Write);
         page.send(CodeMessage::Keep(page.typed_in(Editor::Script).unwrap().into()));
         assert_eq!(
-            (page.cx.notice.clone(), page.cx.section(), page.cx.progress.own_lessons.len()),
+            (page.cx.notice(), page.cx.section(), page.cx.progress.own_lessons.len()),
             (None, Section::Teach, 1)
         );
         assert!(

@@ -3,38 +3,25 @@
 //! Each line is parsed independently, so corruption loses only that line. The first line lists the others, so a missing
 //! line is detected. A field that is added later must be an `Option` or have a default.
 
-use faultline_engine::script::View;
-use faultline_engine::words::Lang;
 use faultline_lab::json;
 use faultline_lessons::Bookmark;
 use serde::{Deserialize, Serialize};
 
 use super::released::version2;
 use super::run::SavedRun;
-use super::titles::Titles;
 use crate::class::lead::{QuestionPhase, SlidePosition};
 use crate::class::results::{Cohort, Tally};
-use crate::page::base::choices::Theme;
 use crate::page::base::notice::{Part, Unreadable};
 use crate::page::base::section::{Editor, Section};
-use crate::page::player::inspect::InspectTab;
-use crate::page::player::pace::Speed;
-use crate::page::player::preferences::Preferences;
+use crate::page::player::preferences::saved::SavedPreferences;
 use crate::page::player::saved_timeline::SavedTimeline;
 use crate::page::sections::code::saved::SavedEditors;
 use crate::page::sections::learn::course::Score;
-use crate::page::sections::learn::goal_work::GoalWork;
-use crate::page::sections::learn::repair::work::Repairs;
 use crate::page::sections::learn::stops::Stops;
 use crate::page::sections::lesson::countdown::Countdown;
 use crate::page::sections::lesson::fix::attempts::AttemptsByLesson;
-use crate::page::sections::playground::draft::progress::DraftProgress;
 use crate::page::sections::playground::rush::saved::SavedRush;
-use crate::page::sections::progress::bin::Deletion;
-use crate::page::sections::progress::history::Stamps;
-use crate::page::sections::teach::homework::Homework;
-use crate::page::sections::teach::homework::marking::Marking;
-use crate::page::shell::state::State;
+use crate::page::sections::progress::saved::Coursework;
 
 const VERSION: u32 = 3;
 
@@ -66,38 +53,6 @@ pub(super) enum Record {
     Workspace(Box<Workspace>),
     Run(usize, Box<SavedRun>),
     OtherSide(usize, SavedTimeline),
-}
-
-/// A student's homework, levels, goals and drafts, a trainer's titles and hand-ins, and the bookkeeping of all progress.
-#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
-pub(super) struct Coursework {
-    pub homework: Homework,
-    #[serde(skip_serializing_if = "Repairs::is_empty")]
-    pub repairs: Repairs,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub goals: Vec<GoalWork>,
-    #[serde(skip_serializing_if = "DraftProgress::is_empty")]
-    pub drafts: DraftProgress,
-    pub titles: Titles,
-    pub marking: Marking,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub bin: Vec<Deletion>,
-    #[serde(skip_serializing_if = "Stamps::is_empty")]
-    pub stamps: Stamps,
-}
-
-impl Coursework {
-    fn is_empty(&self) -> bool {
-        self.homework.is_empty()
-            && self.repairs.is_empty()
-            && self.goals.is_empty()
-            && self.drafts.is_empty()
-            && self.titles.is_empty()
-            && self.marking.is_empty()
-            && self.bin.is_empty()
-            && self.stamps.is_empty()
-    }
 }
 
 impl Record {
@@ -133,55 +88,6 @@ impl Record {
             Record::Run(at, _) => Part::Run(at),
             Record::OtherSide(at, _) => Part::OtherSide(at),
         }
-    }
-}
-
-/// A field that a session lacks keeps its default.
-#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct SavedPreferences {
-    pub speed: Option<Speed>,
-    pub lang: Option<Lang>,
-    pub theme: Option<Theme>,
-    pub inspect_tab: Option<InspectTab>,
-    pub shows_tools: Option<bool>,
-    pub shows_code: Option<bool>,
-    pub wants_more: Option<bool>,
-    /// Whether the open section's timeline shows the whole run.
-    pub fit: Option<bool>,
-    pub view: Option<View>,
-    /// The open panels. Only sessions of earlier releases have them.
-    #[serde(default, skip_serializing)]
-    pub tabs: Vec<String>,
-}
-
-impl SavedPreferences {
-    pub(crate) fn of(state: &State) -> SavedPreferences {
-        let own = &state.cx.preferences;
-        SavedPreferences {
-            speed: Some(own.speed),
-            lang: Some(own.lang),
-            theme: Some(own.theme),
-            inspect_tab: own.inspect_tab,
-            shows_tools: Some(own.shows_tools),
-            shows_code: own.shows_code,
-            wants_more: Some(own.wants_more),
-            fit: Some(state.player().shows_whole_run()),
-            view: own.view,
-            tabs: Vec::new(),
-        }
-    }
-
-    pub(super) fn restore(&self, own: &mut Preferences) {
-        *own = Preferences {
-            lang: self.lang.unwrap_or(own.lang),
-            theme: self.theme.unwrap_or_default(),
-            speed: self.speed.unwrap_or_default(),
-            view: self.view,
-            inspect_tab: self.inspect_tab,
-            shows_tools: self.shows_tools.unwrap_or_default(),
-            shows_code: self.shows_code,
-            wants_more: self.wants_more.unwrap_or_default(),
-        };
     }
 }
 

@@ -130,7 +130,7 @@ fn after_failure(failed: &str) -> State {
 }
 
 fn told(mut state: State, notice: Notice) -> State {
-    state.cx.notice = Some(notice);
+    state.cx.notify(notice);
     state
 }
 
@@ -144,7 +144,7 @@ fn with_script(mut state: State, script: Option<String>) -> State {
 pub(crate) fn reopening(first: &State) -> State {
     opened();
     let state = opening();
-    if let Some(notice @ (Notice::Breaks | Notice::RunsSetAside)) = first.cx.notice.clone() {
+    if let Some(notice @ (Notice::Breaks | Notice::RunsSetAside)) = first.cx.notice() {
         return told(with_script(state, first.typed_in(Editor::Script).map(str::to_owned)), notice);
     }
     state
@@ -201,7 +201,7 @@ fn restored(kept: &str, tab: &mut Tab<Option<Storage>>) -> State {
     let mut state = saved::restore(kept, fresh())
         .unwrap_or_else(|why| told(fresh(), Notice::StorageCorrupt(why)));
     tab.lacks_language = awaits_python();
-    let is_damaged = match state.cx.notice {
+    let is_damaged = match state.cx.notice() {
         Some(Notice::StorageCorrupt(_) | Notice::Lost { .. }) => true,
         // Without its interpreter, none of a program's steps can be replayed. The session is
         // reopened once the interpreter loads.
@@ -281,7 +281,7 @@ pub(crate) fn progress_file() -> String {
 fn follow_other_tabs() {
     with_page(&mut |tab, state| {
         tab.follow(state);
-        if state.cx.progress.history.has_unsaved() {
+        if state.cx.progress.history().has_unsaved() {
             note_change();
         }
     });
@@ -317,13 +317,13 @@ pub fn use_autosave(state: &State) {
         });
         move || drop(timer)
     });
-    use_effect_with(state.cx.progress.is_unsaved, |is_unsaved| {
+    use_effect_with(state.cx.progress.is_unsaved(), |is_unsaved| {
         let timer = is_unsaved.then(|| Interval::new(RETRY_MS, || _ = keep_changes()));
         move || drop(timer)
     });
-    let is_at_risk = state.cx.progress.is_unsaved
+    let is_at_risk = state.cx.progress.is_unsaved()
         && state.cx.window.mode != DisplayMode::Embedded
-        && state.cx.progress.history.has_unsaved();
+        && state.cx.progress.history().has_unsaved();
     use_effect_with(is_at_risk, |is_at_risk| {
         // The browser then asks before it closes the tab.
         let (window, options) =

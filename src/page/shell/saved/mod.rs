@@ -15,7 +15,6 @@ pub(crate) mod tab;
 pub(crate) mod testing;
 #[cfg(test)]
 mod tests;
-mod titles;
 
 use std::sync::Arc;
 
@@ -41,12 +40,9 @@ use crate::page::sections::code::saved::SavedEditors;
 use crate::page::sections::learn::{Learn, Map};
 use crate::page::sections::playground::Playground;
 use crate::page::sections::playground::rush::saved::SavedRush;
-use crate::page::sections::teach::course::paced;
+use crate::page::sections::progress::saved::SavedProgress;
 use crate::page::sections::teach::{PlannerForm, Teach};
-use format::{
-    Coursework, Record, SavedChallenge, SavedMap, SavedPreferences, Session, SlidesTurned,
-    Workspace,
-};
+use format::{Record, SavedChallenge, SavedMap, Session, SlidesTurned, Workspace};
 use run::{SavedRun, restore_other_side, save_other_side};
 
 /// Serialises the session.
@@ -62,37 +58,24 @@ fn session_of(state: &State) -> Session {
         screen.close_solution(cx);
         return session_of(&at_the_exercise);
     }
+    let SavedProgress {
+        done,
+        plan,
+        planned,
+        stops,
+        coursework,
+        lessons,
+        results,
+        answers,
+        scores,
+        fixes,
+    } = SavedProgress::of(&state.cx);
     let mut records = vec![
-        Record::Progress {
-            done: state.cx.progress.finished_lessons.clone(),
-            plan: state.cx.progress.followed.link(),
-            stops: state.cx.progress.stops.clone(),
-            coursework: Box::new(Coursework {
-                homework: state.cx.progress.homework.clone(),
-                repairs: state.cx.progress.repairs.to_store(),
-                goals: state.cx.progress.goals.clone(),
-                drafts: state.cx.progress.drafts.clone(),
-                titles: titles::Titles::of(state),
-                marking: state.cx.progress.marking.clone(),
-                bin: state.cx.progress.bin.clone(),
-                stamps: state.cx.progress.history.stamps.clone(),
-            }),
-            planned: Some((state.cx.progress.planned.link(), state.cx.progress.planned.minutes)),
-        },
-        Record::Preferences(SavedPreferences::of(state)),
+        Record::Progress { done, plan, planned, stops, coursework },
+        Record::Preferences(state.saved_preferences()),
     ];
-    records.extend(
-        state
-            .cx
-            .progress
-            .own_lessons
-            .iter()
-            .filter_map(|id| Some(Record::Lesson(faultline_lessons::find(id)?.source.to_string()))),
-    );
-    records.extend(
-        (!state.cx.progress.results.is_empty())
-            .then(|| Record::Results(state.cx.progress.results.clone())),
-    );
+    records.extend(lessons.into_iter().map(Record::Lesson));
+    records.extend((!results.is_empty()).then_some(Record::Results(results)));
     // A larger text cannot run and might leave no room for the runs.
     for (editor, text) in state.texts().into_iter().filter(|(_, text)| text.len() <= MOST_BYTES) {
         let record = match editor {
@@ -105,7 +88,13 @@ fn session_of(state: &State) -> Session {
     for (at, (_, run)) in state.cx.runs.iter().enumerate() {
         records.extend(run.script().map(|own| Record::Script(at, own.source.to_string())));
     }
-    records.push(Record::Workspace(Box::new(save_workspace(state))));
+    let workspace = Workspace {
+        lesson_answers: answers,
+        lesson_scores: scores,
+        fixes,
+        ..save_workspace(state)
+    };
+    records.push(Record::Workspace(Box::new(workspace)));
     for (at, (_, run)) in state.cx.runs.iter().enumerate() {
         records.push(Record::Run(at, Box::new(SavedRun::of(run))));
         records.extend(save_other_side(run).map(|side| Record::OtherSide(at, side)));
@@ -113,7 +102,7 @@ fn session_of(state: &State) -> Session {
     Session { records, lost: Vec::new() }
 }
 
-/// Builds the workspace record.
+/// Builds the workspace record, without the progress that it stores.
 pub(super) fn save_workspace(state: &State) -> Workspace {
     let (runs, screen, (map, planner)) =
         (&state.cx.runs, state.run_screen(), (state.learn.map(), state.teach.planner()));
@@ -129,7 +118,6 @@ pub(super) fn save_workspace(state: &State) -> Workspace {
         shown: runs.position(screen.player.run_id(&state.cx)).unwrap_or(0),
         node: screen.player.node().map(|node| node.0),
         challenge,
-        recipe: None,
         asks: screen.question() != QuestionPhase::Begun,
         counted: screen.question() == QuestionPhase::Counted,
         slides_turned: SlidesTurned::of(screen.slide_position()),
@@ -144,9 +132,6 @@ pub(super) fn save_workspace(state: &State) -> Workspace {
         screen: Some(sections::screen_of(state, state.cx.section())),
         map: SavedMap { query: map.query.clone(), unfolded: map.unfolded.clone() },
         protocol_query: state.playground.query().into(),
-        lesson_answers: state.cx.progress.answers.clone(),
-        lesson_scores: state.cx.progress.scores.clone(),
-        fixes: state.cx.progress.fixes.clone(),
         desks: sections::save(state),
         editors: SavedEditors::of(&state.code, &state.cx),
         recent_runs: runs.recent().filter_map(|id| runs.position(id)).collect(),
@@ -156,6 +141,7 @@ pub(super) fn save_workspace(state: &State) -> Workspace {
             Route::Table(_) | Route::Protocols(_) | Route::Homework(_) | Route::Repair(_)
         )
         .then(|| route.to_string()),
+        ..Workspace::default()
     }
 }
 
@@ -203,7 +189,7 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
     }
     for record in &session.records {
         if let Record::Progress { coursework, .. } = record {
-            coursework.titles.apply(&mut state.cx);
+            coursework.name_courses(&mut state.cx);
         }
     }
     if !lost.is_empty() {
@@ -216,7 +202,7 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
             .filter(|_| !has_script && rescued.is_none())
             .unzip();
         rescued = rescued.or(script);
-        state.cx.notice = Some(Notice::Lost { parts: lost, in_editor });
+        state.cx.notify(Notice::Lost { parts: lost, in_editor });
     }
     if rescued.is_some() {
         state.code[Editor::Script as usize]
@@ -227,50 +213,27 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
     Ok(state)
 }
 
-/// Restores the progress into a page that has none. Returns the texts of own lessons that do not parse.
+/// Restores the progress. Returns the texts of own lessons that do not parse.
 fn restore_progress(session: &Session, cx: &mut SectionCx) -> Vec<String> {
-    let (mut unread, mut stamps) = (Vec::new(), Default::default());
-    // The user's lessons come first, because courses refer to them.
-    for record in &session.records {
-        let Record::Lesson(text) = record else { continue };
-        match faultline_lessons::own::adopt(text) {
-            Ok(lesson) => cx.progress.keep_own_lesson(lesson),
-            Err(_) => unread.push(text.clone()),
-        }
-    }
+    let mut saved = SavedProgress::default();
     for record in &session.records {
         match record {
             Record::Progress { done, plan, planned, stops, coursework } => {
-                let coursework = Coursework::clone(coursework);
-                cx.progress.homework = coursework.homework;
-                cx.progress.repairs = coursework.repairs;
-                cx.progress.goals = coursework.goals;
-                cx.progress.drafts = coursework.drafts;
-                cx.progress.marking = coursework.marking;
-                cx.progress.bin = coursework.bin;
-                stamps = coursework.stamps;
-                cx.progress.stops.clone_from(stops);
-                cx.progress.finished_lessons.clone_from(done);
-                cx.progress.followed = Plan::linked(plan).unwrap_or_default();
-                cx.progress.planned = match planned {
-                    Some((link, minutes)) => {
-                        paced(Plan::linked(link).unwrap_or_default(), *minutes)
-                    }
-                    None => cx.progress.followed.clone(),
-                };
-                coursework.titles.apply(cx);
+                (saved.done, saved.plan, saved.planned) =
+                    (done.clone(), plan.clone(), planned.clone());
+                (saved.stops, saved.coursework) = (stops.clone(), coursework.clone());
             }
-            Record::Results(results) => cx.progress.results.clone_from(results),
+            Record::Lesson(text) => saved.lessons.push(text.clone()),
+            Record::Results(results) => saved.results.clone_from(results),
             Record::Workspace(workspace) => {
-                cx.progress.answers.clone_from(&workspace.lesson_answers);
-                cx.progress.scores.clone_from(&workspace.lesson_scores);
-                cx.progress.fixes.clone_from(&workspace.fixes);
+                saved.answers.clone_from(&workspace.lesson_answers);
+                saved.scores.clone_from(&workspace.lesson_scores);
+                saved.fixes.clone_from(&workspace.fixes);
             }
             _ => {}
         }
     }
-    cx.progress.begin_history(stamps);
-    unread
+    saved.restore(cx)
 }
 
 /// Returns the runs that can be replayed, each with its saved index, and all parts that are lost. Unless the
@@ -289,8 +252,8 @@ fn restore_runs(
         });
         match saved.restore(own.map(Arc::new), &mut displaced) {
             Some((run, fit)) => {
-                if fit == Replayed::Partly && cx.notice.is_none() {
-                    cx.notice = Some(Notice::Corrected { run: runs.len(), in_editor: !has_script });
+                if fit == Replayed::Partly && cx.notice().is_none() {
+                    cx.notify(Notice::Corrected { run: runs.len(), in_editor: !has_script });
                     *rescued = saved.script().filter(|_| !has_script).cloned();
                 }
                 runs.push((*at, run));
@@ -366,9 +329,9 @@ fn restore_workspace(
         state.code[editor as usize].show_answer(&mut state.cx);
     }
     if let Some(route) = saved.over_map.as_deref().and_then(Route::parse) {
-        let notice = state.cx.notice.take();
+        let notice = state.cx.notice();
         state.perform(&mut |state| state.go(&route));
-        state.cx.notice = notice;
+        state.cx.set_notice(notice);
     }
 }
 

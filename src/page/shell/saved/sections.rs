@@ -64,7 +64,7 @@ pub(super) fn restore(
             desks.extend(state.cx.latest_lesson().into_iter().chain(shown.or(first)).map(showing))
         }
     }
-    let notice = state.cx.notice.take();
+    let notice = state.cx.notice();
     for (desk, id) in desks {
         let (screens, cx) = state.section_mut(desk.screen.section);
         let id = id.filter(|id| cx.runs[*id].section == desk.screen.section);
@@ -77,5 +77,5 @@ pub(super) fn restore(
         screen.show_slide(desk.slides_turned.position());
         screen.note_question(cx, desk.stage);
     }
-    state.cx.notice = notice;
+    state.cx.set_notice(notice);
 }

@@ -6,8 +6,6 @@ use faultline_lessons::scripts;
 
 use super::format::Session;
 use super::{Suspects, merge, restore_progress, session_of, without};
-use crate::page::sections::SectionCx;
-use crate::page::sections::progress::Progress;
 use crate::page::shell::state::State;
 
 /// The key of the session, in both stores.
@@ -67,8 +65,8 @@ impl<S: Store> Tab<S> {
             state.cx.stamp();
         }
         self.follow(state);
-        let unsaved = Rc::clone(&state.cx.progress.history);
-        Rc::make_mut(&mut state.cx.progress.history).mark_saved();
+        let unsaved = Rc::clone(state.cx.progress.history());
+        state.cx.progress.begin_saving();
         let mut session = self.session_of(state);
         let shared = self.shared.read(SESSION).unwrap_or_default();
         let has_seen = shared == self.seen;
@@ -88,7 +86,7 @@ impl<S: Store> Tab<S> {
                 self.seen = merged;
             }
         } else {
-            state.cx.progress.history = unsaved;
+            state.cx.progress.fail_to_save(unsaved);
             session = self.session_of(state);
         }
         // If the tab's own copy does not fit, a reload must use the shared one.
@@ -97,7 +95,6 @@ impl<S: Store> Tab<S> {
         } else if !is_saved && !self.own.write(BASE, &self.base) {
             self.own.write(BASE, "");
         }
-        state.cx.progress.is_unsaved = !is_saved;
         is_saved
     }
 
@@ -134,8 +131,8 @@ impl<S: Store> Tab<S> {
 
 #[inline(never)]
 fn take_progress(session: &str, state: &mut State) {
-    let mut theirs = SectionCx { progress: Progress::default(), ..state.cx.clone() };
+    let mut theirs = state.cx.clone();
     restore_progress(&Session::read(session).unwrap_or_default(), &mut theirs);
-    state.perform(&mut |state| _ = state.cx.merge_progress(&theirs.progress.history));
+    state.perform(&mut |state| _ = state.cx.merge_progress(theirs.progress.history()));
     state.follow();
 }

@@ -16,6 +16,7 @@ use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::player::{PlayerMessage, scripts};
 use crate::page::sections::learn::LearnMessage;
 use crate::page::sections::lesson::LessonMessage;
+use crate::page::sections::progress::item::Item;
 
 fn give(action: Action) -> PlayerMessage {
     PlayerMessage::Give(vec![Instruction::Do(action)], None)
@@ -49,7 +50,7 @@ fn a_reload_comes_back_to_the_same_step_of_the_same_branch() {
     let page = session();
     let again = restore(&save(&page), State::new(Lang::En, true)).unwrap();
     assert_eq!(
-        (again.cx.runs.count(), shown_index(&again), again.cx.preferences.lang),
+        (again.cx.runs.count(), shown_index(&again), again.cx.preferences.lang()),
         (2, 0, Lang::Zh)
     );
     for ((_, one), (_, other)) in page.cx.runs.iter().zip(again.cx.runs.iter()) {
@@ -128,7 +129,7 @@ fn a_lesson_whose_settings_have_changed_keeps_its_part_its_answers_and_the_learn
     page.send(PlayerMessage::Seek(4));
     page.send(give(CRASH));
     let again = upgraded(&page);
-    assert_eq!((bookmark(&again), &again.cx.notice), (bookmark(&page), &None));
+    assert_eq!((bookmark(&again), &again.cx.notice()), (bookmark(&page), &None));
     let own = &again.cx.runs[nth_run(&again, 1)];
     assert!(own.lesson_state().is_none() && own.look().branches().len() == 2);
 }
@@ -162,7 +163,7 @@ fn both_runs_of_a_lesson_are_kept() {
     page.send(LessonMessage::Turn { onward: true });
     page.send(LessonMessage::Turn { onward: true });
     page.send(give(CUT));
-    assert_eq!(page.cx.notice, None);
+    assert_eq!(page.cx.notice(), None);
     let branches = |page: &State| page.run().look().branches().len();
     let shows = |page: &State| page.run().lesson_state().map(|lesson_state| lesson_state.side());
     let (mistake, branched) = (shows(&page), branches(&page));
@@ -203,16 +204,16 @@ const OWN: &str = "title Mine\n# a comment\nrun lock/none\nat 0s submit order 42
 fn full_session() -> State {
     let mut page = session();
     page.send(PlayerMessage::Open(Box::new(scripts::open(Lang::En, OWN).ok().unwrap().0)));
-    page.cx.progress.finished_lessons = vec!["the-herd".into()];
-    page.cx.progress.followed.lessons = vec!["the-herd"];
+    page.cx.replace_items(&[], &[Item::Done("the-herd".into())]);
+    SavedProgress { plan: "the-herd".into(), ..SavedProgress::of(&page.cx) }.restore(&mut page.cx);
     page.send(CodeMessage::Write(Editor::Script, Some("半个\n\"draft\"".into())));
     page
 }
 
-fn lost(page: &State) -> &[Part] {
-    match &page.cx.notice {
+fn lost(page: &State) -> Vec<Part> {
+    match page.cx.notice() {
         Some(Notice::Lost { parts, .. }) => parts,
-        _ => &[],
+        _ => Vec::new(),
     }
 }
 
@@ -226,9 +227,9 @@ fn what_cannot_be_read_is_told() {
         assert_eq!(restore(newer, fresh()).err(), Some(Unreadable::Version(9)));
     }
     let page = restore(&good.replacen("run lock/redis", "run lock/gone!", 2), fresh()).unwrap();
-    assert_eq!((lost(&page), page.cx.runs.count()), (&[Part::Run(0)][..], 1));
+    assert_eq!((lost(&page), page.cx.runs.count()), (vec![Part::Run(0)], 1));
     assert!(page.typed_in(Editor::Script).unwrap().contains("run lock/gone!\n"));
-    let said = crate::page::player::say::notice(Lang::En, &[], page.cx.notice.as_ref().unwrap());
+    let said = crate::page::player::say::notice(Lang::En, &[], page.cx.notice().as_ref().unwrap());
     assert!(
         said.contains("read: run 1. The script of run 1 is under Your code › Script."),
         "{said}"
@@ -245,12 +246,12 @@ fn a_damaged_line_costs_only_itself() {
         let again = restore(&good.replace(line, &line[1..]), fresh()).unwrap();
         assert_eq!(lost(&again), [part]);
         assert_eq!(
-            again.cx.progress.finished_lessons == page.cx.progress.finished_lessons
-                && again.cx.progress.followed == page.cx.progress.followed,
+            again.cx.progress.finished_lessons() == page.cx.progress.finished_lessons()
+                && again.cx.progress.followed() == page.cx.progress.followed(),
             part != Part::Progress
         );
         assert_eq!(
-            again.cx.preferences.lang == page.cx.preferences.lang,
+            again.cx.preferences.lang() == page.cx.preferences.lang(),
             part != Part::Preferences
         );
         assert_eq!(
@@ -272,8 +273,8 @@ fn a_truncated_session_keeps_every_whole_line() {
         for cut in [end, end + 5] {
             let again = restore(&good[..cut], fresh()).unwrap();
             assert_eq!(
-                (lost(&again), &again.cx.progress.finished_lessons),
-                (&parts[whole..], &page.cx.progress.finished_lessons)
+                (lost(&again), again.cx.progress.finished_lessons()),
+                (parts[whole..].to_vec(), page.cx.progress.finished_lessons())
             );
         }
     }
@@ -282,7 +283,7 @@ fn a_truncated_session_keeps_every_whole_line() {
 #[test]
 fn a_missing_preference_has_its_default_and_an_unknown_one_is_skipped() {
     let again = restore(&save(&session()).replace("\"lang\"", "\"accent\""), fresh()).unwrap();
-    assert_eq!((again.cx.preferences.lang, &again.cx.notice), (Lang::En, &None));
+    assert_eq!((again.cx.preferences.lang(), &again.cx.notice()), (Lang::En, &None));
 }
 
 #[test]
@@ -293,17 +294,17 @@ fn a_run_that_breaks_the_page_takes_no_progress_with_it() {
         let again = restore(&without(suspects, &save(&page)).unwrap(), fresh()).unwrap();
         assert_eq!(
             (
-                &again.cx.progress.finished_lessons,
+                again.cx.progress.finished_lessons(),
                 &again.typed_in(Editor::Script),
-                again.cx.preferences.lang
+                again.cx.preferences.lang()
             ),
             (
-                &page.cx.progress.finished_lessons,
+                page.cx.progress.finished_lessons(),
                 &page.typed_in(Editor::Script),
-                page.cx.preferences.lang
+                page.cx.preferences.lang()
             )
         );
-        assert_eq!((again.cx.runs.count(), &again.cx.notice), (runs, &None));
+        assert_eq!((again.cx.runs.count(), &again.cx.notice()), (runs, &None));
         assert!(again.cx.runs.iter().all(|(_, run)| run.script().is_none()));
     }
 }
@@ -326,7 +327,7 @@ fn no_tab_deletes_what_another_has_saved() {
     let (mut first, mut second) = (browser.open(), browser.open());
     let own = "title Mine\nrun lock/none\nat 0s submit order 42\nsay Look.\n";
     first.does(PlayerMessage::Open(Box::new(scripts::open(Lang::En, own).unwrap().0)));
-    first.cx.progress.finished_lessons.push("the-herd".into());
+    first.cx.replace_items(&[], &[Item::Done("the-herd".into())]);
     for text in ["a", "ab", "abc"] {
         first.does(CodeMessage::Write(Editor::Python, Some(text.into())));
         first.does(PlayerMessage::Step);
@@ -337,7 +338,7 @@ fn no_tab_deletes_what_another_has_saved() {
         third.cx.runs.iter().map(|(_, run)| run.script().map(|it| it.source.to_string())).collect();
     assert_eq!(scripts, [None, Some(own.to_owned())]);
     assert_eq!(
-        (third.typed_in(Editor::Python), &third.cx.progress.finished_lessons[..]),
+        (third.typed_in(Editor::Python), third.cx.progress.finished_lessons()),
         (Some("ABC"), &["the-herd".to_owned()][..])
     );
     third.does(CodeMessage::TakeSpare(Editor::Python, 0));
@@ -357,20 +358,17 @@ fn answers_scores_and_fixes_outlive_a_tab_that_never_had_their_lesson() {
     let (mut first, mut second) = (browser.open(), browser.open());
     first.go("learn/the-lock-that-expired/wakes");
     first.does(LessonMessage::Predict(0));
-    first.cx.progress.scores.push(("the-herd".into(), 1, 2));
+    let score = [Item::Score(("the-herd".into(), 1, 2))];
+    first.cx.replace_items(&[], &score);
     first.does(PageMessage::Follow("learn/double-spend/fix".into()));
     first.does(LessonMessage::Predict(0));
     second.does(PageMessage::Follow("teach".into()));
-    let kept = browser.open().cx.progress.clone();
-    assert!(
-        !kept.answers.is_empty()
-            && kept.answers == first.cx.progress.answers
-            && kept.scores == first.cx.progress.scores
-    );
-    assert!(kept.fixes.picks().eq(first.cx.progress.fixes.picks()) && !kept.fixes.is_empty());
-    first.cx.progress.scores.clear();
+    let (kept, own) = (SavedProgress::of(&browser.open().cx), SavedProgress::of(&first.cx));
+    assert!(!kept.answers.is_empty() && kept.answers == own.answers && kept.scores == own.scores);
+    assert!(kept.fixes.picks().eq(own.fixes.picks()) && !kept.fixes.is_empty());
+    first.cx.replace_items(&score, &[]);
     first.does(PlayerMessage::Step);
-    assert_eq!(browser.open().cx.progress.scores, []);
+    assert_eq!(SavedProgress::of(&browser.open().cx).scores, []);
 }
 
 #[test]

@@ -98,7 +98,7 @@ fn nothing_begins_by_itself_without_motion_in_wallet_or_from_a_link() {
     still.send(crash(1));
     let (script, end) = scripts::shared(at("playground/lock/redis").run());
     let linked = at(&scripts::link(&script, None, &end).unwrap());
-    assert_eq!(linked.cx.notice, Some(Notice::Opened));
+    assert_eq!(linked.cx.notice(), Some(Notice::Opened));
     for page in [still, at("playground/wallet/check-then-debit"), linked] {
         assert!(!page.player().is_playing(), "{:?}", page.route());
     }

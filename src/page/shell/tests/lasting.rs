@@ -100,15 +100,15 @@ fn a_notice_about_a_run_goes_with_it() {
     page.send(PlayerMessage::Open(Box::new(run)));
     page.send(PageMessage::Notice(Some(Notice::Unmet(unmet))));
     page.send(PlayerMessage::Step);
-    assert!(matches!(page.cx.notice, Some(Notice::Unmet(_))));
+    assert!(matches!(page.cx.notice(), Some(Notice::Unmet(_))));
     page.send(PlayerMessage::Open(Box::new(script("").0)));
-    assert_eq!(page.cx.notice, None);
+    assert_eq!(page.cx.notice(), None);
     page.send(PageMessage::Follow("run-nonsense".into()));
     show_nth_run(&mut page, 0);
-    assert!(matches!(page.cx.notice, Some(Notice::Link(_))), "it is about no run");
+    assert!(matches!(page.cx.notice(), Some(Notice::Link(_))), "it is about no run");
     page.send(PageMessage::Notice(Some(Notice::RunsSetAside)));
     show_nth_run(&mut page, 0);
-    assert_eq!(page.cx.notice, Some(Notice::RunsSetAside));
+    assert_eq!(page.cx.notice(), Some(Notice::RunsSetAside));
 }
 
 #[test]
@@ -119,9 +119,9 @@ fn what_could_not_be_done_is_told_until_something_else_is() {
         vec![Instruction::Do(faultline_kernel::Action::Resume(NodeId(1)))],
         None,
     ));
-    assert!(matches!(page.cx.notice, Some(Notice::Refused(_))));
+    assert!(matches!(page.cx.notice(), Some(Notice::Refused(_))));
     page.send(PlayerMessage::Step);
-    assert_eq!(page.cx.notice, None);
+    assert_eq!(page.cx.notice(), None);
 }
 
 #[test]
@@ -182,5 +182,5 @@ fn what_opens_is_in_sight() {
     let mut page = broken_by_the_search();
     page.send(PageMessage::Dialog(Some(Dialog::Slides)));
     page.send(LessonMessage::Open("whose-lock-did-you-delete"));
-    assert!(!page.player().has_panel::<JobPanel>() && page.cx.dialog.is_none());
+    assert!(!page.player().has_panel::<JobPanel>() && page.cx.dialog().is_none());
 }

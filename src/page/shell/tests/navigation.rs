@@ -83,7 +83,7 @@ fn an_address_may_be_released_retyped_or_encoded() {
 fn an_unknown_lesson_leads_to_the_map_with_a_notice() {
     let page = at("learn/the-lock-that-never-was");
     assert_eq!(
-        (page.route(), page.cx.notice.clone()),
+        (page.route(), page.cx.notice()),
         (Route::Home(Section::Learn), Some(Notice::Link(UNKNOWN.en.into())))
     );
 }
@@ -189,7 +189,7 @@ fn every_released_link_opens_the_same_run_from_any_section() {
     let sections = ["learn", "playground/agree/raft", "code/script", "teach"].into_iter().cycle();
     let shown = |page: &State| {
         let run = page.run().look();
-        (page.route(), run.position(), run.fingerprint(), page.cx.notice.clone())
+        (page.route(), run.position(), run.fingerprint(), page.cx.notice())
     };
     for (line, section) in faultline_tiers::sweep(links.zip(sections)) {
         let (name, link) = line.split_once(' ').unwrap();

@@ -91,10 +91,10 @@ fn what_cannot_be_done_is_told_and_changes_nothing() {
     page.send(PlayerMessage::Step);
     let fingerprint = page.run().look().fingerprint();
     page.send(PlayerMessage::Give(vec![Instruction::Do(Action::Resume(NodeId(1)))], None));
-    assert_eq!(page.cx.notice, Some(Notice::Refused(Refusal::NotPaused(NodeId(1)))));
+    assert_eq!(page.cx.notice(), Some(Notice::Refused(Refusal::NotPaused(NodeId(1)))));
     assert_eq!(page.run().look().fingerprint(), fingerprint);
     page.send(FreePlayMessage::Set("work", "soon".into()));
-    assert!(matches!(page.cx.notice, Some(Notice::Setting(_))));
+    assert!(matches!(page.cx.notice(), Some(Notice::Setting(_))));
     assert_eq!(page.cx.runs.count(), 1);
 }
 
@@ -154,7 +154,7 @@ fn a_node_that_is_not_there_is_not_selected() {
     page.send(PlayerMessage::Select(Some(Selection::Node(NodeId(77)))));
     assert_eq!((page.player().selection(), page.player().node()), (None, None));
     page.send(PlayerMessage::Jump { onward: true });
-    assert_eq!(page.cx.notice, Some(Notice::SelectFirst));
+    assert_eq!(page.cx.notice(), Some(Notice::SelectFirst));
 }
 
 fn beat(page: &State) -> usize {
@@ -276,7 +276,7 @@ fn a_class_whose_hands_were_counted_hears_how_many_were_right() {
     page.send(ClassMessage::CountHands);
     page.send(ClassMessage::Vote { choice: 99, count: 5 });
     page.send(LessonMessage::Clicker { onward: true });
-    assert_eq!(page.cx.notice, Some(Notice::Asking), "nobody has answered yet");
+    assert_eq!(page.cx.notice(), Some(Notice::Asking), "nobody has answered yet");
     for (choice, count) in [(0, 9), (1, 4), (0, 3)] {
         page.send(ClassMessage::Vote { choice, count });
     }
@@ -294,7 +294,7 @@ fn a_class_is_led_by_one_press_after_the_other() {
     page.send(ClassMessage::CountHands);
     let press = |page: &mut State, onward| {
         page.send(LessonMessage::Clicker { onward });
-        (page.run_screen().phase(&page.cx), page.cx.notice == Some(Notice::Asking))
+        (page.run_screen().phase(&page.cx), page.cx.notice() == Some(Notice::Asking))
     };
     while page.run_screen().phase(&page.cx) != Some(Phase::Open) {
         press(&mut page, true);

@@ -47,7 +47,7 @@ pub fn App(props: &AppProps) -> Html {
     let shared = use_store(&props.state);
     let (state, cx, screen) = (&*shared, &shared.cx, shared.run_screen());
     let (player, is_shown) = (&screen.player, state.shows_player());
-    use_effect_with((cx.lang(), cx.preferences.theme), |(lang, theme)| {
+    use_effect_with((cx.lang(), cx.preferences.theme()), |(lang, theme)| {
         browser::dress(*lang, *theme)
     });
     use_time(player, cx);
@@ -56,7 +56,7 @@ pub fn App(props: &AppProps) -> Html {
     use_autosave(state);
     use_address();
     use_dropped_progress(!is_shown && cx.section() == Section::Learn);
-    use_news(&cx.notice);
+    use_news(&cx.notice());
     use_worker(&cx.jobs);
     use_python();
     // This comes first, so that later hooks can move the focus to a better element.

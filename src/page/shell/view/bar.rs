@@ -27,7 +27,7 @@ const HELP_AND_KEYS: Text = Text::new("Help and keys", "帮助与快捷键");
 /// Draws the bar. In a narrow window, the style sheet writes each button's `data-word` below its icon.
 pub(crate) fn header(state: &State) -> Html {
     let lang = state.cx.lang();
-    let theme = match state.cx.preferences.theme {
+    let theme = match state.cx.preferences.theme() {
         Theme::Auto => THEME_AUTO.say(lang),
         Theme::Light => THEME_LIGHT.say(lang),
         Theme::Dark => THEME_DARK.say(lang),

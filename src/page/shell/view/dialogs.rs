@@ -29,7 +29,7 @@ use crate::page::widgets::modal::Modal;
 const MAKE_LESSON: Text = Text::new("Make a lesson of this run", "把这次运行做成一课");
 
 pub(crate) fn open_dialog(state: &State) -> Html {
-    state.cx.dialog.map(|dialog| modal(state, dialog)).unwrap_or_default()
+    state.cx.dialog().map(|dialog| modal(state, dialog)).unwrap_or_default()
 }
 
 #[inline(never)]
@@ -77,7 +77,7 @@ fn make_lesson(state: &State) -> Html {
     let may_teach = state.cx.section() == Section::Playground
         && state.cx.window.mode == DisplayMode::default()
         && state.run().is_free();
-    html! { if may_teach { <MakeLesson run={state.run().clone()} label={MAKE_LESSON.say(state.cx.lang())} kept={state.cx.progress.own_lessons.clone()} /> } }
+    html! { if may_teach { <MakeLesson run={state.run().clone()} label={MAKE_LESSON.say(state.cx.lang())} kept={state.cx.progress.own_lessons().to_vec()} /> } }
 }
 
 fn limits(lang: Lang) -> Html {

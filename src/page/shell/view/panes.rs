@@ -74,7 +74,7 @@ pub(crate) fn use_panes(screen: &RunScreen, cx: &PageCx) -> Panes {
             || lesson_state.interlude().is_some()
             || lesson_state.your_turn(cx.lang()).is_some()
     });
-    let wants_code = cx.preferences.shows_code == Some(true);
+    let wants_code = cx.preferences.shows_code() == Some(true);
     // On a phone the code replaces the stage, so close the code when a lesson begins or asks for a move.
     use_effect_with(if needs_stage { part } else { None }, move |part| {
         if wants_code && part.is_some() && is_phone() {
@@ -87,7 +87,7 @@ pub(crate) fn use_panes(screen: &RunScreen, cx: &PageCx) -> Panes {
         _ => Show::Stage,
     };
 
-    let chosen = cx.preferences.view.or(of_script);
+    let chosen = cx.preferences.view().or(of_script);
     let lacks_timeline = lesson_state.is_some() && chosen.is_none_or(|view| view == View::Stage);
     let calls = is_narrated
         && lesson_state.as_ref().is_some_and(|lesson_state| lesson_state.calls_timeline());
@@ -147,9 +147,9 @@ pub(crate) fn shows_whole_code(player: &Player, cx: &PageCx) -> bool {
     let is_python =
         || player.run(cx).look().setup().entry.knobs.language() == Some(Language::Python);
     if asked_why(player).is_some_and(|why| why.marks.has_line()) {
-        return cx.preferences.shows_code == Some(true);
+        return cx.preferences.shows_code() == Some(true);
     }
-    cx.preferences.shows_code.unwrap_or_else(|| {
+    cx.preferences.shows_code().unwrap_or_else(|| {
         matches!(cx.section(), Section::Code(_))
             || player.run(cx).lesson_state().is_none() && is_python()
             || player.run(cx).is_at_fix()

@@ -32,7 +32,7 @@ impl StateStore {
         let before = state.kept_parts();
         state.cx.window.now_ms = js_sys::Date::now();
         state.cx.window.today = browser::today();
-        state.cx.notice.take_if(|notice| *notice == Notice::NoLessons && scripts::are_loaded());
+        state.cx.dismiss_if(|notice| *notice == Notice::NoLessons && scripts::are_loaded());
         for message in std::mem::take(&mut self.waiting).into_iter().chain([message]) {
             if are_awaited_by(&message, state) {
                 self.waiting.push(message);
@@ -50,9 +50,9 @@ impl StateStore {
     /// Lets the storage work on the state. Returns whether the page has to be drawn again.
     fn lend(&mut self, work: &mut dyn FnMut(&mut State)) -> bool {
         let state = Rc::make_mut(&mut self.state);
-        let before = (state.kept_parts(), state.cx.progress.is_unsaved);
+        let before = (state.kept_parts(), state.cx.progress.is_unsaved());
         work(state);
-        let has_changed = before != (state.kept_parts(), state.cx.progress.is_unsaved);
+        let has_changed = before != (state.kept_parts(), state.cx.progress.is_unsaved());
         if has_changed {
             history::note(state);
         }

@@ -45,7 +45,7 @@ fn look(notice: &Notice) -> (&'static str, Html) {
 
 /// Draws the current notice. The container is always in the page, so that screen readers announce new notices.
 pub(crate) fn toast(state: &State, names: &[String]) -> Html {
-    let (notice, lang) = (&state.cx.notice, state.cx.lang());
+    let (notice, lang) = (state.cx.notice(), state.cx.lang());
     html! {
         <div class="toasts" role="status" aria-live="polite">
             { unsaved(&state.cx) }

@@ -20,11 +20,15 @@ pub const LONG_GAP: Span = Span::ms(100);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Spot {
     /// The last step before the fault.
+    #[serde(rename = "after")]
     pub after: usize,
     /// The index of the node that suffers the fault, makes the second request, or has sent the affected message.
+    #[serde(rename = "node")]
     pub node: u8,
+    #[serde(rename = "target")]
     pub target: SpotTarget,
     /// The microseconds between the step `after` and the fault.
+    #[serde(rename = "wait_us")]
     pub wait_us: u64,
 }
 
@@ -38,11 +42,14 @@ impl Spot {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SpotTarget {
     /// The node between two steps.
+    #[serde(rename = "Lane")]
     Lane,
     /// The node in the middle of its next step. The value is the number of messages that it sends before it crashes, or
     /// [`Action::SAVING`].
+    #[serde(rename = "Sending")]
     Sending(u16),
     /// A message, identified by its number in the run's index.
+    #[serde(rename = "Message")]
     Message(u32),
 }
 

@@ -20,7 +20,9 @@ const UNHELPED_MISSES: usize = 2;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalTry {
     /// The fault's place. `None` for an order of statements.
+    #[serde(rename = "spot")]
     pub spot: Option<Spot>,
+    #[serde(rename = "is_won")]
     pub is_won: bool,
 }
 

@@ -79,7 +79,7 @@ impl Player {
     pub(super) fn take_goal_fault(&mut self, cx: &mut PageCx, room: usize) -> Option<HeldFault> {
         self.end_own_try(cx);
         // Leave the timeline-only view, because the outcome is shown on the stage.
-        cx.preferences.view.take_if(|view| *view == View::Timeline);
+        cx.preferences.choose_view(cx.preferences.view().filter(|view| *view != View::Timeline));
         HeldFault::of_goal(self.run(cx), cx.lang(), room)
     }
 

@@ -65,7 +65,8 @@ impl YourCode {
     /// Opens a generated lesson, and keeps what was typed.
     pub(super) fn open_lesson_of_run(&mut self, cx: &mut SectionCx, text: String) {
         let Ok(opened) = Opened::new(Editor::Script, cx.lang(), &text, &[]) else {
-            return cx.notice = Some(Notice::Plain(NO_LESSON.say(cx.lang()).into()));
+            let notice = Notice::Plain(NO_LESSON.say(cx.lang()).into());
+            return cx.notify(notice);
         };
         self.show_editor(cx);
         self.copy_in(cx, text);

@@ -11,17 +11,24 @@ pub(super) const SOLUTION: u8 = 3;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct LevelWork {
+    #[serde(rename = "level")]
     pub(crate) level: String,
     /// The editor's text, unless it is the level's start.
+    #[serde(rename = "draft")]
     pub(crate) draft: Option<String>,
     /// The last program that passed. Empty until one has.
+    #[serde(rename = "solved")]
     pub(crate) solved: String,
     /// The most hints that were seen before a program passed.
+    #[serde(rename = "hints")]
     pub(crate) hints: u8,
+    #[serde(rename = "hints_shown")]
     pub(super) hints_shown: u8,
     /// Whether the editor's text was submitted. Answers are not stored, so a reload checks it again.
+    #[serde(rename = "is_checked")]
     pub(super) is_checked: bool,
     /// Drafts that a button, a file or another tab has replaced, the latest last.
+    #[serde(rename = "spare")]
     pub(super) spare: Vec<String>,
 }
 

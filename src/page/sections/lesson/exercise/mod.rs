@@ -57,7 +57,7 @@ impl RunScreen {
             .lesson_state()
             .map(|lesson_state| Exercise::at(lesson_state.lesson(), kind));
         cx.classroom.exercises.unplanned = exercise;
-        cx.dialog = None;
+        cx.close_dialog();
     }
 
     pub(crate) fn exercise(&self, cx: &SectionCx) -> Option<Exercise> {
@@ -177,7 +177,7 @@ impl RunScreen {
     /// Handles Next or Previous between an exercise, its named groups and a solution. Returns
     /// whether the press was handled.
     pub(crate) fn turn_from_exercise(&mut self, cx: &mut SectionCx, onward: bool) -> bool {
-        if cx.dialog.is_some() {
+        if cx.dialog().is_some() {
             return false;
         }
         if onward

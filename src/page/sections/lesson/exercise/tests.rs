@@ -28,7 +28,7 @@ fn at_the_end_of(lesson: &str) -> State {
     let found = faultline_lessons::find(lesson).unwrap();
     let last = found.part_name(found.script.task.parts.len());
     page.send(PageMessage::Follow(format!("teach/{lesson}/{last}")));
-    page.cx.dialog = None;
+    page.cx.close_dialog();
     page
 }
 

@@ -31,39 +31,46 @@ pub(crate) struct AttemptsByLesson(Vec<Attempts>);
 pub struct Subject {
     #[serde(rename = "place")]
     section: Section,
+    #[serde(rename = "lesson")]
     lesson: String,
     /// A hash of the lesson's text and the release. Verdicts are valid only while the hash is unchanged.
+    #[serde(rename = "edition")]
     edition: u32,
 }
 
 /// The attempts in one lesson.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Attempts {
+    #[serde(rename = "subject")]
     pub(super) subject: Subject,
     /// The tried fixes, in the order in which they were first chosen.
+    #[serde(rename = "tried")]
     pub(crate) tried: Vec<Attempt>,
     /// The name of the fix that is on the stage.
+    #[serde(rename = "chosen")]
     pub(crate) chosen: Option<String>,
     /// The round whose breaking run is shown in section of the lesson's faults.
+    #[serde(rename = "watched")]
     pub(crate) watched: Option<usize>,
     /// The editor that has the lesson's program, after "Write your own".
+    #[serde(rename = "draft_in")]
     pub(crate) draft_in: Option<Editor>,
-    #[serde(default)]
+    #[serde(rename = "ballot", default)]
     pub(super) ballot: Ballot,
     /// The names of the lesson's fixes. If empty, the names from [`released`] apply.
-    #[serde(default)]
+    #[serde(rename = "offered", default)]
     offered: Vec<String>,
     /// The fixes that the lesson has gained since the first pick.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(rename = "new", default, skip_serializing_if = "Vec::is_empty")]
     pub(super) new: Vec<String>,
     /// The tried fixes that the lesson no longer offers. Their verdicts are kept.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(rename = "retired", default, skip_serializing_if = "Vec::is_empty")]
     pub(super) retired: Vec<String>,
     /// The script of the watched run, while the chosen fix is judged again.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "earlier_attack", default, skip_serializing_if = "Option::is_none")]
     earlier_attack: Option<String>,
     /// Whether a fix has worked whose verdict is no longer kept.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[serde(rename = "was_fixed", default, skip_serializing_if = "std::ops::Not::not")]
     was_fixed: bool,
     /// The result of the learner's attack under the chosen fix.
     #[serde(skip)]
@@ -72,10 +79,13 @@ pub(crate) struct Attempts {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Attempt {
+    #[serde(rename = "name")]
     pub(crate) name: String,
     /// The text of the learner's own fix.
+    #[serde(rename = "program")]
     pub(super) program: Option<String>,
     /// The verdicts for the lesson's attack and then for the harder attack. `None` means pending.
+    #[serde(rename = "rounds")]
     pub(crate) rounds: Vec<Option<FixVerdict>>,
 }
 

@@ -24,6 +24,7 @@ const QUESTION: Text = Text::new("Which fix do you trust?", "你信得过哪个�
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Ballot {
     /// The voting phase while the list of fixes is shown. Voting is also closed while a fix is on the stage.
+    #[serde(rename = "phase")]
     phase: Phase,
 }
 
@@ -79,7 +80,7 @@ impl SectionCx {
 impl RunScreen {
     /// Returns the next or previous slide of Fix it, or `None` if there is no audience or the press leaves Fix it.
     pub(crate) fn fix_slide(&self, cx: &SectionCx, onward: bool) -> Option<FixSlide> {
-        if !cx.has_audience() || cx.dialog.is_some() {
+        if !cx.has_audience() || cx.dialog().is_some() {
             return None;
         }
         let attempts = self.attempts(cx)?;
@@ -104,7 +105,7 @@ impl RunScreen {
             self.come_back(cx);
         } else if !was_warned && is_unanswered {
             // Some clickers send two presses for one.
-            cx.notice = Some(Notice::Asking);
+            cx.notify(Notice::Asking);
         } else {
             self.show_fix_slide(cx, slide, onward);
         }

@@ -120,7 +120,7 @@ impl RunScreen {
     /// Tells whether Next or Previous leads to Fix it, or away from it.
     pub(crate) fn passes_fix(&self, cx: &PageCx, onward: bool) -> bool {
         let lesson_state = self.lesson_at(cx).and_then(|at| cx.runs[at].lesson_state());
-        cx.dialog.is_none()
+        cx.dialog().is_none()
             && lesson_state.is_some_and(|lesson_state| match onward {
                 _ if lesson_state.is_at_fix() => !(onward && lesson_state.ends()),
                 true => lesson_state.is_before_fix() && !self.player.is_under_way(cx),

@@ -64,7 +64,7 @@ impl RunScreen {
     #[inline(never)]
     pub(crate) fn turn_at_class_goal(&mut self, cx: &mut SectionCx, onward: bool) -> bool {
         let Some(slide) = self.goal_slide(cx) else { return false };
-        if cx.dialog.take().is_some() {
+        if cx.close_dialog() {
             return true;
         }
         if onward && self.player.is_under_way(cx) {

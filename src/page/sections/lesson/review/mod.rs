@@ -37,7 +37,7 @@ impl RunScreen {
         self.player.stop();
         self.player.end_animation();
         self.player.close_menu();
-        cx.notice = None;
+        cx.set_notice(None);
     }
 
     /// Tells which of the open review's steps are won: mark, break and fix.

@@ -47,7 +47,7 @@ impl RunScreen {
     /// Closes any dialog, or else returns the run to the slide's step. Returns `true` if the slide must not turn,
     /// because this closed a dialog or, with `onward`, skipped to the end of the playback.
     pub(crate) fn return_to_slide(&mut self, cx: &mut SectionCx, onward: bool) -> bool {
-        if cx.dialog.take().is_some() {
+        if cx.close_dialog() {
             return true;
         }
         let finishes_move = onward && self.player.is_under_way(cx) && !self.is_at_opening(cx);
@@ -104,7 +104,7 @@ impl RunScreen {
     pub(super) fn begin_part(&mut self, cx: &mut SectionCx, number: usize) {
         self.player.run_mut(cx).teach(|lesson_state| lesson_state.turn_to(number));
         self.slide_position = SlidePosition::Lesson;
-        cx.dialog = None;
+        cx.close_dialog();
         self.enter(cx, QuestionPhase::Begun);
     }
 

@@ -300,7 +300,8 @@ impl OpenDraft {
         let Some((run, step)) =
             exposed_under(&self.standing).or_else(|| exposed_under(&only_fixes))
         else {
-            return cx.notice = Some(Notice::Plain(NOT_EXPOSED.say(cx.lang()).into()));
+            let notice = Notice::Plain(NOT_EXPOSED.say(cx.lang()).into());
+            return cx.notify(notice);
         };
         let takes_back = differs(run.setup(), &self.standing);
         player.watch_from(cx, run, step, Vec::new());
@@ -309,7 +310,8 @@ impl OpenDraft {
             let now = cx.now();
             cx.progress.drafts.set_setup(draft, &only_fixes, now);
             (self.standing, player.run_mut(cx).has_new_fix) = (only_fixes, true);
-            cx.notice = Some(Notice::Told(TAKEN_BACK.say(cx.lang()).into()));
+            let notice = Notice::Told(TAKEN_BACK.say(cx.lang()).into());
+            cx.notify(notice);
         }
     }
 
@@ -328,7 +330,7 @@ impl OpenDraft {
             self.brought = Some(course(&cx.runs[id].look()));
         }
         // A slider changes the run many times a second.
-        if !player.is_scrubbing() && !player.holds_length_slider() && cx.dialog.is_none() {
+        if !player.is_scrubbing() && !player.holds_length_slider() && cx.dialog().is_none() {
             self.diagnose(player, cx, &draft);
         }
         player.hide_mistakes(cx.progress.drafts.unfound(&draft));

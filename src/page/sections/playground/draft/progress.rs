@@ -28,34 +28,44 @@ pub(crate) struct DraftProgress(pub(crate) Vec<BegunDraft>);
 #[serde(default)]
 pub(crate) struct BegunDraft {
     /// The protocol's name in scripts.
+    #[serde(rename = "protocol")]
     pub(crate) protocol: String,
     /// A script with the setup as the user has left it.
+    #[serde(rename = "setup")]
     setup: String,
+    #[serde(rename = "found")]
     found: Vec<FoundMistake>,
+    #[serde(rename = "count")]
     count: MistakeCount,
     /// The keys of the mistakes whose hints were opened.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(rename = "hints", skip_serializing_if = "Vec::is_empty")]
     hints: Vec<String>,
     /// The [terms](terms_changed) of the setup that the user has changed, each with the time.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(rename = "changes", skip_serializing_if = "Vec::is_empty")]
     changes: Vec<(String, u64)>,
 }
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 struct FoundMistake {
     /// The mistake's [key](DraftMistake::key).
+    #[serde(rename = "key")]
     key: String,
     /// The script of the run that exposed it, or empty if it was fixed from a run aside.
+    #[serde(rename = "run")]
     run: String,
     /// The working fix that was applied under Why?.
+    #[serde(rename = "fix")]
     fix: Option<SetupChange>,
 }
 
 /// The numbers that a draft's card shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct MistakeCount {
+    #[serde(rename = "fixed")]
     pub(crate) fixed: usize,
+    #[serde(rename = "found")]
     pub(crate) found: usize,
+    #[serde(rename = "all")]
     pub(crate) all: usize,
 }
 

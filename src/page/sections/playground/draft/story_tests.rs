@@ -86,7 +86,7 @@ fn the_right_fix_after_the_mutex_finishes_the_wallet() {
         assert_eq!(standings(&page), [Found]);
         if breaks_it_again {
             find(&mut page, 0);
-            assert_eq!(page.cx.notice, None);
+            assert_eq!(page.cx.notice(), None);
         }
         fix(&mut page, "guarded-update");
         answer(&mut page, Topic::Fixes);
@@ -101,7 +101,7 @@ fn the_card_breaks_again_after_a_key_that_is_looked_up_first() {
     fix(&mut page, "key-check looked-up-first");
     assert_eq!(standings(&page), [Found, NotFound]);
     find(&mut page, 0);
-    assert!(matches!(page.cx.notice, None | Some(Notice::Told(_))), "{:?}", page.cx.notice);
+    assert!(matches!(page.cx.notice(), None | Some(Notice::Told(_))), "{:?}", page.cx.notice());
     fix(&mut page, "");
     assert_eq!(standings(&page), [Fixed, NotFound]);
 }
@@ -142,7 +142,7 @@ fn a_move_that_a_fix_makes_needless_is_no_error() {
             page.send(FreePlayMessage::Turn(NodeId(app)));
         }
         fix(&mut page, right);
-        assert_eq!((&page.cx.notice, page.run().lacks_a_fault), (&None, false), "{right}");
+        assert_eq!((&page.cx.notice(), page.run().lacks_a_fault), (&None, false), "{right}");
         answer(&mut page, Topic::Fixes);
         assert_eq!(standings(&page), [Fixed], "{right}");
     }
@@ -162,7 +162,7 @@ fn a_free_setting_leaves_the_draft_openly_with_the_run_and_leads_back() {
 #[test]
 fn a_hint_has_no_notice_and_a_fix_before_its_verdict_is_listed_as_fixed() {
     let mut page = double_charge();
-    assert_eq!(page.cx.notice, None);
+    assert_eq!(page.cx.notice(), None);
     fix(&mut page, "key per-order");
     assert_eq!(standings(&page), [Fixed, NotFound]);
     answer(&mut page, Topic::Fixes);

@@ -144,7 +144,7 @@ impl Wanderer {
             };
             self.send(DraftMessage::Hint(nth));
             self.send(DraftMessage::Expose(nth));
-            let (notice, setup) = (&self.page.cx.notice, &screen(&self.page).standing);
+            let (notice, setup) = (&self.page.cx.notice(), &screen(&self.page).standing);
             assert!(matches!(notice, None | Some(Notice::Told(_))), "{notice:?} under {setup:?}");
             assert!(screen(&self.page).diagnosis.is_some() && standings(&self.page)[nth] == Found);
             let fixes = self.ask_why();

@@ -238,7 +238,8 @@ impl Playground {
             Ok(plan) => plan,
             Err(why) => {
                 Screens::open(self, cx, &Route::Home(Section::Playground));
-                cx.notice = Some(Notice::Link(words::refusal(cx.lang(), &why)));
+                let notice = Notice::Link(words::refusal(cx.lang(), &why));
+                cx.notify(notice);
                 return;
             }
         };
@@ -283,7 +284,8 @@ impl Playground {
                 if added.is_ok() && (now.is_some() || !cx.window.reduces_motion) {
                     rush.clock = RushClock::playing(now.unwrap_or(at.minus(LEAD)));
                 }
-                cx.notice = added.err().map(|why| Notice::Link(words::refusal(cx.lang(), &why)));
+                let notice = added.err().map(|why| Notice::Link(words::refusal(cx.lang(), &why)));
+                cx.set_notice(notice);
             }
             RushMessage::Mend(nth) => {
                 let node = rush.plan.faults.get(nth).map(|fault| fault.harm.nodes()[0]);

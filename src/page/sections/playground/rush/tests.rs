@@ -188,7 +188,7 @@ fn the_address_restores_it_also_as_a_chat_escapes_it() {
     }
     let wrong = RushPage::at("playground/lock/redis/rush-hour?rate=0", true).page;
     assert_eq!(wrong.route(), Route::Home(Section::Playground));
-    assert!(matches!(&wrong.cx.notice, Some(Notice::Link(why)) if why.contains("from 1 to 100")));
+    assert!(matches!(&wrong.cx.notice(), Some(Notice::Link(why)) if why.contains("from 1 to 100")));
 }
 
 #[test]

@@ -142,7 +142,7 @@ fn to_the_end_stops_when_only_heartbeats_are_left() {
         page.0.send(PlayerMessage::ToEnd);
         page.0.send(PlayerMessage::ToEnd);
         assert!(page.run().len() < 400, "{}: {} steps", entry.id, page.run().len());
-        assert_ne!(page.0.cx.notice, Some(Notice::Unending), "{}", entry.id);
+        assert_ne!(page.0.cx.notice(), Some(Notice::Unending), "{}", entry.id);
     }
 }
 

@@ -85,7 +85,7 @@ fn five_replicas_elect_a_leader_and_its_heartbeats_go_on() {
         ["5 of 5 can talk: a majority", "replica-a leads. An entry commits once 3 of 5 have it."];
     assert_eq!(page.says(), said);
     page.within(120, |page| page.run().now() > Span::s(5));
-    assert!(page.0.player().is_playing() && page.0.cx.notice.is_none());
+    assert!(page.0.player().is_playing() && page.0.cx.notice().is_none());
 }
 
 #[test]

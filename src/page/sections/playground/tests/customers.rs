@@ -97,7 +97,7 @@ fn every_button_works_up_to_its_limit_under_the_setup_of_every_lesson() {
                 page.play(FreePlayMessage::Request(nth));
                 presses += 1;
                 assert_eq!(
-                    (page.run().position(), &page.0.cx.notice),
+                    (page.run().position(), &page.0.cx.notice()),
                     (presses, &None),
                     "{}",
                     lesson.id

@@ -78,5 +78,5 @@ fn a_live_cluster_asks_for_no_track_and_a_failed_worker_is_not_mentioned() {
     assert!(page.0.player().is_playing() && page.0.cx.jobs.request(Topic::Tracks).is_none());
     page.0.send(PlayerMessage::TogglePlay);
     page.0.send(PageMessage::Worker(None));
-    assert!(page.slider().track == TrackState::Failed && page.0.cx.notice.is_none());
+    assert!(page.slider().track == TrackState::Failed && page.0.cx.notice().is_none());
 }

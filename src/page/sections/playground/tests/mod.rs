@@ -224,7 +224,12 @@ fn a_workload_that_grows_leaves_the_past_as_it_was() {
             let here = page.run().position();
             let before = history(&page, here);
             page.play(FreePlayMessage::Request(0));
-            assert_eq!((history(&page, here), &page.0.cx.notice), (before, &None), "{}", entry.id);
+            assert_eq!(
+                (history(&page, here), &page.0.cx.notice()),
+                (before, &None),
+                "{}",
+                entry.id
+            );
         }
     }
 }
@@ -261,7 +266,7 @@ fn a_pause_follows_the_grant_of_any_other_lock() {
         page.0.send(FreePlayMessage::Protocol(format!("lock/{lock}")));
         page.0.send(PlayerMessage::ToEnd);
         page.0.send(PlayerMessage::ToEnd);
-        assert_eq!((page.charges(), &page.0.cx.notice), (2, &None), "{lock}");
+        assert_eq!((page.charges(), &page.0.cx.notice()), (2, &None), "{lock}");
     }
 }
 
@@ -276,7 +281,7 @@ fn a_lost_message_stays_the_same_one_when_an_earlier_fault_goes() {
     page.give(Action::Drop(vote), None);
     let lost = page.faults().remove(1);
     page.play(FreePlayMessage::RemoveFault(1));
-    assert_eq!((page.faults(), &page.0.cx.notice), (vec![lost], &None));
+    assert_eq!((page.faults(), &page.0.cx.notice()), (vec![lost], &None));
 }
 
 #[test]

@@ -57,7 +57,7 @@ fn a_bank_stays_cut_off_under_another_protocol() {
     page.0.send(FreePlayMessage::Protocol("commit/paxos-commit".into()));
     assert_eq!(page.run().setup().entry.id, "paxos-commit");
     assert_bank_is_cut_off(&page.run());
-    assert_eq!(page.0.cx.notice, None);
+    assert_eq!(page.0.cx.notice(), None);
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn a_fault_without_a_counterpart_is_named_and_not_green() {
     assert_eq!(ending, "Order 42 charged once; a fault did not happen here");
 
     page.play(FreePlayMessage::Set("work", "2s".into()));
-    assert!(page.0.run().lacks_a_fault && page.0.cx.notice.is_some());
+    assert!(page.0.run().lacks_a_fault && page.0.cx.notice().is_some());
     page.0.send(CompareMessage::WithRunBefore);
     let verdict = compared(page.0.player()).unwrap().outcome(1, Lang::En).line();
     assert_eq!(verdict, "Order 42 charged once · fault did not happen here: pause worker-b");

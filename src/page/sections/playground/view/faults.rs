@@ -134,7 +134,7 @@ fn card(player: &Player, cx: &PageCx, all: &[Interference], nth: usize) -> Html 
             onclick={on_press(FreePlayMessage::RemoveFault(nth))}>{ icon(Icon::Close) }</button>
     };
     // A slider, here or in Settings, changes the run many times a second.
-    let is_at_rest = !player.is_playing() && !player.holds_length_slider() && cx.dialog.is_none();
+    let is_at_rest = !player.is_playing() && !player.holds_length_slider() && cx.dialog().is_none();
     let slider = player.length_slider().filter(|slider| slider.range.entry == nth).cloned();
     html! {
         <li key={nth}>

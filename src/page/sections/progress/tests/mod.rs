@@ -94,8 +94,8 @@ fn answer(page: &State) -> Option<&str> {
 }
 
 fn undo(page: &State) -> PageMessage {
-    let Some(Notice::Deleted(_, at)) = page.cx.notice else {
-        panic!("no Undo: {:?}", page.cx.notice)
+    let Some(Notice::Deleted(_, at)) = page.cx.notice() else {
+        panic!("no Undo: {:?}", page.cx.notice())
     };
     PageMessage::Undelete(at)
 }

@@ -53,8 +53,10 @@ const FIRST_PICK: Text = Text::new("first pick", "最先选的");
 #[serde(default)]
 pub(crate) struct Marking {
     /// The ids of the tasks that are set.
+    #[serde(rename = "tasks")]
     pub(crate) tasks: Vec<String>,
     /// The hand-ins. Those from index `marks.len()` on are not judged yet.
+    #[serde(rename = "hand_ins")]
     hand_ins: Vec<Homework>,
     /// For each judged hand-in, the solutions that count, by the ids of their exercises.
     #[serde(skip)]
@@ -62,16 +64,21 @@ pub(crate) struct Marking {
     /// The verdicts on the hand-ins' programs so far.
     #[serde(skip)]
     pub(super) verdicts: Vec<ProgramVerdict>,
+    #[serde(rename = "troubles")]
     pub(crate) troubles: Vec<HandInError>,
 }
 
 /// The reason why a text or code added no row. The first field is the file's name, empty for pasted text.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) enum HandInError {
+    #[serde(rename = "NoCode")]
     NoCode(String),
     /// A damaged code: the file, the code's number in that file, and the student's name.
+    #[serde(rename = "Damaged")]
     Damaged(String, usize, String),
+    #[serde(rename = "Full")]
     Full,
+    #[serde(rename = "Unread")]
     Unread(UnreadFile),
 }
 

@@ -33,11 +33,14 @@ const LONGEST_NAME: usize = 80;
 /// A student's homework. A hand-in code holds the same data, but only the work on the current tasks.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Homework {
+    #[serde(rename = "name")]
     pub(crate) name: String,
     /// The ids of the tasks of the link that was opened last.
+    #[serde(rename = "tasks")]
     pub(crate) tasks: Vec<String>,
     /// The work on all exercises, including those of earlier links, so that new homework loses nothing.
     /// A hand-in also has the work on levels, with a program as its `solution`.
+    #[serde(rename = "work")]
     pub(crate) work: Vec<Work>,
 }
 

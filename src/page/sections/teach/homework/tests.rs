@@ -400,7 +400,7 @@ fn a_won_fix_has_its_tick_in_another_browser_before_it_is_judged_again() {
 fn a_link_that_is_cut_off_says_so_and_keeps_the_homework() {
     let mut page = student("A");
     follow(&mut page, &LINK[..LINK.len() - 2]);
-    assert!(matches!(page.cx.notice, Some(Notice::Link(_))));
+    assert!(matches!(page.cx.notice(), Some(Notice::Link(_))));
     assert_eq!(page.cx.progress.homework_route().unwrap().to_string(), LINK);
 }
 

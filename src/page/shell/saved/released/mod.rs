@@ -8,9 +8,10 @@ use std::sync::Arc;
 use faultline_lessons::{Bookmark, LessonState, Side, released};
 use serde::Deserialize;
 
-use super::format::{Record, SavedPreferences, SavedRecipe, Session};
+use super::format::{Record, SavedRecipe, Session};
 use super::run::SavedLesson;
 use crate::page::player::inspect::InspectTab;
+use crate::page::player::preferences::saved::SavedPreferences;
 
 /// A saved lesson of any release: it has a bookmark, or the numbers of [`released::bookmark`].
 #[derive(Deserialize)]

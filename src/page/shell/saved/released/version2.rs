@@ -9,10 +9,9 @@ use super::fields::Reader;
 use crate::page::base::choices::Theme;
 use crate::page::base::notice::{Part, Unreadable};
 use crate::page::player::pace::Speed;
+use crate::page::player::preferences::saved::SavedPreferences;
 use crate::page::player::saved_timeline::{SavedBranch, SavedTimeline};
-use crate::page::shell::saved::format::{
-    Record, SavedChallenge, SavedPreferences, SavedRecipe, Session, Workspace,
-};
+use crate::page::shell::saved::format::{Record, SavedChallenge, SavedRecipe, Session, Workspace};
 use crate::page::shell::saved::run::{SavedLesson, SavedRun};
 
 /// The largest plausible number of runs. A larger count means that the text is corrupt.

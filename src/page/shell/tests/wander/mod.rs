@@ -18,6 +18,8 @@ use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::player::{PlayerMessage, free_play, scripts};
 use crate::page::questions::weak_spots::weak_spots_route;
 use crate::page::sections::lesson::LessonMessage;
+use crate::page::sections::progress::item::Item;
+use crate::page::sections::progress::saved::SavedProgress;
 use crate::page::shell::message::Message;
 use crate::page::shell::saved;
 use crate::page::shell::saved::testing::nth_run;
@@ -47,13 +49,16 @@ fn reloaded(page: &State) -> State {
         });
         runs.collect::<Vec<_>>()
     };
-    assert_eq!(again.cx.notice, None, "{}", saved::save(page));
+    assert_eq!(again.cx.notice(), None, "{}", saved::save(page));
     assert_eq!((runs(&again), again.route()), (runs(page), page.route()));
     assert_eq!(
-        (&again.cx.progress.finished_lessons, again.texts()),
-        (&page.cx.progress.finished_lessons, page.texts())
+        (again.cx.progress.finished_lessons(), again.texts()),
+        (page.cx.progress.finished_lessons(), page.texts())
     );
-    assert_eq!(again.cx.progress.repairs, page.cx.progress.repairs);
+    assert!(
+        SavedProgress::of(&again.cx).coursework.repairs
+            == SavedProgress::of(&page.cx).coursework.repairs
+    );
     assert_eq!(again.ways(), page.ways());
     assert_eq!(again.run_screen().attempts(&again.cx), page.run_screen().attempts(&page.cx));
     again
@@ -63,7 +68,7 @@ fn reloaded(page: &State) -> State {
 fn after_every_lesson_every_protocol_opens_with_its_own_work() {
     for (nth, lesson) in sweep(LESSONS.iter().enumerate()) {
         let mut page = State::new(Lang::En, true);
-        page.cx.progress.finished_lessons.push("the-herd".into());
+        page.cx.replace_items(&[], &[Item::Done("the-herd".into())]);
         page.send(LessonMessage::Open(lesson.id));
         for (other, entry) in sweep(catalog::all().enumerate()) {
             let is_carried = lesson.is_in(entry.arena);
@@ -76,7 +81,7 @@ fn after_every_lesson_every_protocol_opens_with_its_own_work() {
             );
             if !is_carried {
                 assert_eq!(
-                    (script, &page.cx.notice),
+                    (script, &page.cx.notice()),
                     (scripts::whole(&free_play::opening(entry)), &None)
                 );
             }
@@ -97,7 +102,7 @@ fn random_messages_lose_nothing_and_leave_nothing_to_settle() {
     for seed in 0..by_tier(1, 8) {
         let (mut rng, mut page) = (Pcg32::seed_from_u64(seed), State::new(Lang::En, true));
         for taken in 1..=by_tier(100, 1_000) {
-            let done = page.cx.progress.finished_lessons.clone();
+            let done = page.cx.progress.finished_lessons().to_vec();
             page.cx.window.reduces_motion = rng.random_bool(0.5);
             page.cx.window.now_ms += 300.0;
             if let Some(message) = random_messages::message(&mut rng, &page) {
@@ -111,7 +116,7 @@ fn random_messages_lose_nothing_and_leave_nothing_to_settle() {
                 !page.shows_player() || page.player().shows_own_run(&page.cx),
                 "seed {seed}, message {taken}"
             );
-            assert!(page.cx.progress.finished_lessons.starts_with(&done));
+            assert!(page.cx.progress.finished_lessons().starts_with(&done));
             while page.cx.runs.count() > 4 {
                 page.send(PlayerMessage::Close(nth_run(&page, rng.random_range(0..5))));
             }

@@ -93,9 +93,8 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<AnyMessage> {
             PlayerMessage::Inspect(page.player().inspected(&page.cx).xor(Some(InspectTab::History)))
                 .into()
         }
-        53 => {
-            PreferencesMessage::ShowCode(Some(page.cx.preferences.shows_code != Some(true))).into()
-        }
+        53 => PreferencesMessage::ShowCode(Some(page.cx.preferences.shows_code() != Some(true)))
+            .into(),
         54 => PreferencesMessage::ShowCode(None).into(),
         55 => PreferencesMessage::ToggleMore.into(),
         56 => {
@@ -343,7 +342,7 @@ fn code(rng: &mut Pcg32, page: &State) -> Option<AnyMessage> {
     if page.route() != Route::Home(Section::Code(Editor::Script)) {
         return one(rng, &any![PageMessage::EditTwin, CodeMessage::LeaveExercise]);
     }
-    let opened = Opened::new(Editor::Script, page.cx.preferences.lang, SCRIPT, &[]).ok()?;
+    let opened = Opened::new(Editor::Script, page.cx.preferences.lang(), SCRIPT, &[]).ok()?;
     one(rng, &any![CodeMessage::Example(Editor::Script, SCRIPT), CodeMessage::Ask(opened)])
 }
 

@@ -1,5 +1,7 @@
 //! The choices that hold in every section, and are stored.
 
+pub(crate) mod saved;
+
 use faultline_engine::script::View;
 use faultline_engine::words::Lang;
 
@@ -10,19 +12,19 @@ use crate::page::base::message::sendable;
 
 #[derive(Clone, Default, PartialEq)]
 pub struct Preferences {
-    pub lang: Lang,
-    pub theme: Theme,
-    pub speed: Speed,
+    lang: Lang,
+    theme: Theme,
+    speed: Speed,
     /// The picture that the viewer has chosen. Otherwise the script chooses, or else the size of the window.
-    pub view: Option<View>,
+    view: Option<View>,
     /// The tab of Inspect that the user has opened.
-    pub(crate) inspect_tab: Option<InspectTab>,
+    inspect_tab: Option<InspectTab>,
     /// Whether Inspect is also open in the lessons.
-    pub(crate) shows_tools: bool,
+    shows_tools: bool,
     /// Whether the user has shown or hidden the whole code. With `None`, the lesson decides.
-    pub(crate) shows_code: Option<bool>,
+    shows_code: Option<bool>,
     /// Whether a lesson's paragraphs are shown below their sentences.
-    pub(crate) wants_more: bool,
+    wants_more: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -38,6 +40,48 @@ pub enum PreferencesMessage {
 sendable!(PreferencesMessage);
 
 impl Preferences {
+    pub(super) fn new(lang: Lang) -> Preferences {
+        Preferences { lang, ..Preferences::default() }
+    }
+
+    pub fn lang(&self) -> Lang {
+        self.lang
+    }
+
+    pub fn theme(&self) -> Theme {
+        self.theme
+    }
+
+    pub fn speed(&self) -> Speed {
+        self.speed
+    }
+
+    pub fn view(&self) -> Option<View> {
+        self.view
+    }
+
+    pub(crate) fn shows_code(&self) -> Option<bool> {
+        self.shows_code
+    }
+
+    pub(crate) fn wants_more(&self) -> bool {
+        self.wants_more
+    }
+
+    pub(super) fn inspect_tab(&self, is_in_lesson: bool) -> Option<InspectTab> {
+        self.inspect_tab.filter(|_| self.shows_tools || !is_in_lesson)
+    }
+
+    /// Opens Inspect at a tab, or closes it.
+    pub(super) fn inspect(&mut self, tab: Option<InspectTab>, is_in_lesson: bool) {
+        self.shows_tools = tab.is_some() && (self.shows_tools || is_in_lesson);
+        self.inspect_tab = tab;
+    }
+
+    pub(crate) fn choose_view(&mut self, view: Option<View>) {
+        self.view = view;
+    }
+
     pub(crate) fn update(&mut self, message: PreferencesMessage) {
         match message {
             PreferencesMessage::Lang(lang) => self.lang = lang,

@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::page::sections::SectionCx;
 use crate::page::sections::teach::course::paced;
-use crate::page::shell::state::State;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
@@ -20,14 +19,14 @@ pub(super) struct Titles {
 }
 
 impl Titles {
-    pub(super) fn of(state: &State) -> Titles {
-        let courses = [&state.cx.progress.followed, &state.cx.classroom.presented]
+    pub(super) fn of(cx: &SectionCx) -> Titles {
+        let courses = [&cx.progress.followed, &cx.classroom.presented]
             .into_iter()
             .filter(|plan| !plan.lessons.is_empty());
         let minutes = courses.clone().map(|plan| (plan.link(), plan.minutes)).collect();
         let mut known: Vec<_> = courses.map(|plan| (plan.link(), plan.title.clone())).collect();
         known.dedup();
-        Titles { planned: state.cx.progress.planned.title.clone(), known, minutes }
+        Titles { planned: cx.progress.planned.title.clone(), known, minutes }
     }
 
     pub(super) fn is_empty(&self) -> bool {
