@@ -101,7 +101,7 @@ test("a cluster slows behind a menu, stops in a hidden tab, and outlives a reloa
   await button(page, "Steady deposits").click();
   await watch(page, page.locator(".headline"), /\d+ credited/, 60);
   await machine(page, "replica-b").click();
-  await button(page, "Time out now").waitFor();
+  await button(page, "Cut off").waitFor();
   const slowed = await stepsIn(4);
   await page.keyboard.press("Escape");
   assert(2 * slowed < (await stepsIn(4)), "the menu has slowed it");

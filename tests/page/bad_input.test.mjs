@@ -50,7 +50,7 @@ test("journey: a link that is whole opens beside what was there", async () => {
   const { page, close } = await site.open(still);
   assert.equal(await follow(page, link), "Opened the run from the link.");
   await stepIs(page, 6);
-  await page.getByRole("button", { name: "Compare with…" }).click();
+  await sheet(page, "Compare with…");
   await page.getByRole("button", { name: "Show: The lock that expired" }).click();
   await assertNothingIsLost(page);
   await close();

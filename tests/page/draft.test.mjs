@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { middle, pickUp, place } from "./dragging.mjs";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { goTo, headlineIs } from "./visitor.mjs";
+import { explore, goTo, headlineIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -77,7 +77,7 @@ test("a pause dropped on a machine after the run's end goes back, and the page s
 test("while a crash is held, the messages that it would prevent fade", async () => {
   const { page, close } = await open("commit/two-phase");
   await pickUp(page, button(page, "Take “Crash”"));
-  await page.mouse.move(...(await place(page, "transfers", "YES")));
+  await page.mouse.move(...(await place(page, "coordinator", "YES")));
   const faded = page.locator(".hand .diagram-lapsed .diagram-wire");
   await expect(faded.filter({ hasText: "COMMIT" })).toHaveCount(1);
   await expect(faded.filter({ hasText: "PREPARE" })).toHaveCount(0);
@@ -114,9 +114,9 @@ test("dragging a pause's end to before the expiry makes it harmless, and Undo ta
 
 test("closing Weak spots returns the focus to its button", async () => {
   const { page, close } = await open("lock/redis");
-  await button(page, "Weak spots").click();
+  await explore(page, "Weak spots");
   for (const key of ["?", "Escape", "Escape"]) await page.keyboard.press(key);
-  await expect(button(page, "Weak spots")).toBeFocused();
+  await expect(button(page, "Explore")).toBeFocused();
   await close();
 });
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, ignore, sizes, start, themes } from "./harness.mjs";
-import { focusIs, goTo, headlineIs, openForm, place, sheet, showLanes, stepIs, tabTo, told } from "./visitor.mjs";
+import { explore, focusIs, goTo, headlineIs, openForm, place, sheet, showLanes, stepIs, tabTo, told } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -75,7 +75,7 @@ test("a slider shows from which pause on Alice pays twice, and the run follows i
 
 test("a chance is measured from Rush hour, and its curve leads to one of its runs", async () => {
   const { page, close } = await site.open({ ...still, first: true, path: "#playground/lock/redis" });
-  await page.getByRole("link", { name: "Rush hour" }).click();
+  await explore(page, "Rush hour");
   await button(page, "Measured curves").click();
   await inLab(page, "Close").click();
   await button(page, "Measured curves").click();
@@ -319,6 +319,7 @@ test("the challenge is won by keyboard, with as few faults as can be", async () 
   const tools = page.locator(".fault-menu");
   await showLanes(page);
   await press(page.locator(".diagram-head", { hasText: "worker-a" }));
+  await press(tools.getByRole("button", { name: "More", exact: true }));
   await press(tools.getByRole("button", { name: "Pause for good", exact: true }));
   await strip.getByText("Faults: 1 ·").waitFor();
   await page.keyboard.press("End");

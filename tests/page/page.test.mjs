@@ -142,13 +142,15 @@ test("a lane's own menu: its faults are done, it closes, the focus comes back", 
   await stepIs(page, 6);
   await lane.click();
   await menu(page).getByRole("button", { name: "More" }).click();
+  await menu(page).getByRole("button", { name: "Clock, timers and links" }).click();
   await menu(page).getByRole("button", { name: "Cut → worker-b" }).click();
   await stepIs(page, 7);
   await tabTo(page, lane);
   await page.keyboard.press("Enter");
   await menu(page).getByRole("button", { name: "More" }).press("Enter");
+  await menu(page).getByRole("button", { name: "Clock, timers and links" }).press("Enter");
   await menu(page).getByRole("button", { name: "Reconnect → worker-b" }).waitFor();
-  await menu(page).getByRole("button", { name: "Pause for good", exact: true }).focus();
+  await menu(page).getByRole("button", { name: "Crash", exact: true }).focus();
   await page.keyboard.press("Escape");
   await menu(page).waitFor({ state: "detached" });
   await focusIs(lane);
@@ -170,8 +172,10 @@ for (const [by, open] of [
     await walk(page, 1);
     const use = async (tool) => {
       if (!(await menu(page).isVisible())) await open(page, message(page).first());
-      const button = menu(page).getByRole("button", { name: tool, exact: true });
-      await (by === "mouse" ? button.click() : button.press("Enter"));
+      for (const name of ["More", tool]) {
+        const button = menu(page).getByRole("button", { name, exact: true });
+        await (by === "mouse" ? button.click() : button.press("Enter"));
+      }
     };
     await message(page).waitFor(); // just one
     await use("Duplicate");

@@ -9,7 +9,7 @@ import { pickUp, place } from "./dragging.mjs";
 import { filmDrag } from "./film.mjs";
 import { editorIn, expect, here, root, start } from "./harness.mjs";
 import { followTutorial } from "./tutorial.mjs";
-import { headlineIs } from "./visitor.mjs";
+import { explore, headlineIs } from "./visitor.mjs";
 
 process.env.FONTCONFIG_FILE = join(here, "readme-fonts.conf");
 assert.match(String(execFileSync("fc-match", ["sans-serif", "family"])), /Inter/, "install the font Inter: on Debian, fonts-inter");
@@ -56,7 +56,7 @@ async function takeChineseTutorial(site) {
   await picture(page, "zh/why");
   await page.keyboard.press("Escape");
 
-  await press("薄弱点");
+  await explore(page, "薄弱点");
   await expect(page.locator(".spots-fix [data-standing=conditional]")).toHaveCount(1);
   await picture(page, "zh/weak-spots");
   await page.keyboard.press("Escape");

@@ -36,7 +36,7 @@ for (const [name, screen] of Object.entries({ "a small laptop": LAPTOP, "a phone
     const names = (text) => page.locator(".diagram-strip text", { hasText: text }).waitFor();
     for (const [script, ...texts] of [
       ["020-the-lock-that-expired", "worker-a: pause", "order charged twice"],
-      ["090-in-doubt-for-ever", "transfers: crash"],
+      ["090-in-doubt-for-ever", "coordinator: crash"],
       ["130-three-phases-and-a-partition", "partition"],
     ]) {
       await (await runScript(page, bareRun(script))).waitFor({ state: "detached" });
@@ -68,9 +68,28 @@ test("on a phone, each icon of the bar has a word, and the Playground’s hint a
   await assertInSight(tools.last());
   await button(page, "Break it yourself").tap();
   await expect(page.locator(".stage-drawing").getByText("tap or drag")).toBeInViewport({ ratio: 1 });
-  for (const question of await page.locator(".questions > button").all()) await assertInSight(question);
+  for (const question of await page.locator(".questions button").all()) await assertInSight(question);
   await showTools(page);
   await assertInSight(page.getByRole("tab", { name: "Script" }));
+  await close();
+});
+
+test("on a phone, a hint that opens just above the bar comes into sight with Show me", async () => {
+  const { page, close } = await open({ ...PHONE, height: 664, path: "#playground/commit/two-phase/draft" });
+  // Playwright's own tap would scroll first.
+  await button(page, "Hint").evaluate((hint) => {
+    scrollBy(0, hint.getBoundingClientRect().bottom - document.querySelector(".controls").getBoundingClientRect().top);
+    hint.click();
+  });
+  await assertInSight(button(page, "Show me"));
+  await close();
+});
+
+test("on a phone, an exercise has Drop here in sight", async () => {
+  const { page, close } = await open({ ...PHONE, height: 664, path: "#learn/review-locks/break" });
+  await page.evaluate(() => document.body.classList.add("in-exercise"));
+  await button(page, "Take “Lose”").tap();
+  await expect(button(page, "Drop here")).toBeInViewport({ ratio: 1 });
   await close();
 });
 
@@ -181,6 +200,7 @@ test("on a phone, How it works opens with its title, and ends in the Playground"
   const { page, close } = await open({ ...PHONE, path: "#learn/how-sagas-and-tcc-work" });
   await assertInSight(page.getByRole("heading", { name: "How sagas and TCC work" }));
   await follow(page, "learn/how-sagas-and-tcc-work/summary");
+  await page.locator(".lesson [name=more]").tap();
   await page.getByRole("button", { name: /^Challenge: / }).tap();
   await page.locator(".playground").getByRole("heading", { name: "Saga" }).waitFor();
   await close();

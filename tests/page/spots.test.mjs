@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { focusIs, headlineIs } from "./visitor.mjs";
+import { explore, focusIs, headlineIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -19,9 +19,9 @@ for (const [device, size] of [
   ["laptop", { width: 1366, height: 650 }],
   ["phone", { width: 390, height: 664, touch: true }],
 ]) {
-  test(`journey: on a ${device}, five presses see the lock's window, fall into it, and close it`, async () => {
+  test(`journey: on a ${device}, six presses see the lock's window, fall into it, and close it`, async () => {
     const { page, close } = await open("#playground/lock/redis", size);
-    await button(page, "Weak spots").click();
+    await explore(page, "Weak spots");
     await page.getByText("Without its fix").click();
     await button(page, WINDOW)[size.touch ? "tap" : "click"]();
     await headlineIs(page, "Order 42 charged twice");
@@ -91,7 +91,7 @@ test("a map takes any length, and says how to write one", async () => {
   await expect(page.getByRole("combobox")).toHaveValue("pause-333ms");
   await button(page, /^Delete again.*The search breaks it/).click();
   await expect(page.locator(".headline")).toContainText("old balance");
-  await button(page, "Weak spots").click();
+  await explore(page, "Weak spots");
   await expect(page.locator(".spot-mine")).toHaveText("yours");
   await close();
 });

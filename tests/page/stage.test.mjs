@@ -52,19 +52,19 @@ for (const [by, how] of [["mouse", {}], ["touch", PHONE]]) {
   test(`journey: a machine is crashed, an envelope delayed and a wire cut, by ${by}`, async () => {
     const { page, close } = await open(how);
     const { tap } = await hand(page, how.touch);
-    await tap(onStage(page, /^transfers, coordinator/));
+    await tap(onStage(page, /^coordinator,/));
     await inMenu(page, "Crash").waitFor();
     await assertAccessible(page, "the stage with its menu");
     await tap(inMenu(page, "Crash"));
-    await onStage(page, /^transfers, .*crashed, memory lost/).waitFor();
+    await onStage(page, /^coordinator, .*crashed, memory lost/).waitFor();
 
-    await tap(onStage(page, /^Envelope from transfers to bank-south: PREPARE/));
+    await tap(onStage(page, /^Envelope from coordinator to bank-south: PREPARE/));
     await tap(inMenu(page, /^Delay/));
     await onStage(page, /to bank-south: PREPARE in \d+ s/).waitFor();
 
-    await tap(onStage(page, "Wire between gateway and transfers"));
+    await tap(onStage(page, "Wire between gateway and coordinator"));
     await tap(inMenu(page, "Cut → gateway"));
-    await onStage(page, /gateway and transfers, cut from transfers to gateway$/).waitFor({ state: "attached" }); // a straight line has no area
+    await onStage(page, /gateway and coordinator, cut from coordinator to gateway$/).waitFor({ state: "attached" }); // a straight line has no area
     assert.match(await written(page), /crash transfers\ndelay transfers -> bank-south \d+s\ncut transfers -> gateway\n/);
     await close();
   });
@@ -74,7 +74,7 @@ for (const [by, how] of [["mouse", {}], ["touch", PHONE]]) {
     const { stroke } = await hand(page, how.touch);
     const [from, to] = [await middle(onStage(page, /to bank-south: PREPARE/)), await middle(onStage(page, /^bank-south/))];
     await stroke(from, [to.x - from.x, to.y - from.y]);
-    await onStage(page, /^Envelope from bank-south to transfers: YES/).waitFor();
+    await onStage(page, /^Envelope from bank-south to coordinator: YES/).waitFor();
     await close();
   });
 
@@ -85,7 +85,7 @@ for (const [by, how] of [["mouse", {}], ["touch", PHONE]]) {
     await stepIs(page, 3);
     await stroke(await middle(onStage(page, /to bank-north: PREPARE/)), [0, -130]);
     await stepIs(page, 4);
-    const { x, y } = await middle(onStage(page, "Wire between gateway and transfers"));
+    const { x, y } = await middle(onStage(page, "Wire between gateway and coordinator"));
     await (how.touch ? stroke({ x: x - 60, y }, [120, 0]) : stroke({ x, y: y - 60 }, [0, 120]));
     await stepIs(page, 6);
     assert.match(await written(page), /delay transfers -> bank-south \d+s\ndrop transfers -> bank-north\ncut gateway <?-> transfers\n/);
@@ -105,6 +105,7 @@ test("a machine is paused by keyboard, its mail waits unread, and the focus come
   await onStage(page, /to bank-north: PREPARE unread/).waitFor();
   await bank.press("Enter");
   await inMenu(page, "More").press("Enter");
+  await inMenu(page, "Clock, timers and links").press("Enter");
   await page.getByRole("button", { name: "Clock +10 s" }).click();
   await onStage(page, /^bank-north.*\+10 s/).waitFor();
   await close();

@@ -1,7 +1,7 @@
 // The steps of docs/tutorial.md, each with the result that it promises.
 import { pickUp, place } from "./dragging.mjs";
 import { expect } from "./harness.mjs";
-import { headlineIs, stepIs } from "./visitor.mjs";
+import { explore, headlineIs, stepIs } from "./visitor.mjs";
 
 /** Follows the tutorial from a first visit. Calls `picture(page, name)` wherever it has one. */
 export async function followTutorial(site, picture = async () => {}) {
@@ -39,7 +39,7 @@ export async function followTutorial(site, picture = async () => {}) {
   await picture(page, "why");
   await page.keyboard.press("Escape");
 
-  await press("Weak spots");
+  await explore(page, "Weak spots");
   await expect(page.locator(".spots-fix b")).toHaveText([/^closes this/, /^closes this/, "2.1 ms: smaller, but open", "still 2.0 s"]);
   await expect(page.locator(".spots-fix [data-standing=conditional]")).toHaveCount(1);
   await picture(page, "weak-spots");

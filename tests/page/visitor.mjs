@@ -61,7 +61,9 @@ export async function cause(page, node, tool) {
   await showLanes(page);
   await page.locator(".diagram-head", { hasText: node }).click();
   await menu.getByRole("button", { name: "More", exact: true }).click();
-  await menu.getByRole("button", { name: tool, exact: true }).click();
+  const wanted = menu.getByRole("button", { name: tool, exact: true });
+  if (!(await wanted.isVisible())) await menu.locator(".parts").click();
+  await wanted.click();
   await menu.waitFor({ state: "detached" });
 }
 
@@ -87,11 +89,18 @@ export async function goTo(page, route) {
   return home;
 }
 
-/** Presses a tab of Inspect, or a button that a lesson keeps there. From the Script tab, goes on to the editor. */
+/** Chooses a tool behind the button Explore. */
+export async function explore(page, name) {
+  await page.locator("[name=explore]").click();
+  await page.locator(".explore li > :is(button, a)", { hasText: name }).click();
+}
+
+/** Presses a tab of Inspect, a tool behind Explore, or a button that a lesson keeps there. From the Script tab, goes on to the editor. */
 export async function tool(page, name) {
   const player = page.locator("main.page");
   const wanted = player.getByRole("button", { name, exact: true }).or(player.getByRole("tab", { name, exact: true })).first();
-  if (!(await wanted.isVisible())) await showTools(page);
+  const waitsBehind = ["Weak spots", "Compare with…"].includes(name) && (await player.locator("[name=explore]").isVisible());
+  if (!(await wanted.isVisible())) await (waitsBehind ? player.locator("[name=explore]").click() : showTools(page));
   const isScript = await wanted.evaluate((element) => element.matches("[role=tab]:last-child"));
   await wanted.click();
   if (isScript) await page.locator(".run-script [name=edit]").click();

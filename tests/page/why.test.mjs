@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, start } from "./harness.mjs";
-import { focusIs, headlineIs, place, runScript, setSwitch, stepIs } from "./visitor.mjs";
+import { explore, focusIs, headlineIs, place, runScript, setSwitch, stepIs } from "./visitor.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -16,7 +16,7 @@ const sentences = (page) => page.locator(".why-words li button");
 
 async function explained(how) {
   const visit = await open("#playground/lock/redis", how);
-  await expect(button(visit.page, "Why?")).toBeDisabled();
+  await expect(button(visit.page, "Why?"), "it comes with the first fault").toHaveCount(0);
   await button(visit.page, /^Without fencing, pause/).click();
   await button(visit.page, "Why?").click();
   await focusIs(title(visit.page));
@@ -125,7 +125,7 @@ test("Why? says why a fault did no harm", async () => {
 test("a screen reader gets the steps with their senders, and the difference of two runs", async () => {
   const { page, close } = await explained();
   await expect(page.getByRole("list", { name: "Steps in the timeline" })).toContainText("bank → worker-a");
-  await button(page, "Compare with…").click();
+  await explore(page, "Compare with…");
   await page.locator(".rival:enabled", { hasText: /charged once/ }).first().click();
   await expect(page.getByText(/^The runs first differ here\. Upper run: .+ Lower run: .+/)).toHaveCount(1);
   await close();

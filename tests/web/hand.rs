@@ -35,10 +35,10 @@ async fn a_second_payment_before_the_first_debit_spends_twice() {
 async fn a_crash_after_both_votes_blocks_two_phase_commit_until_it_is_dragged_out() {
     let page = Page::open("#playground/commit/two-phase").await;
     page.pick_up(button("Take “Crash”")).await;
-    page.slide("transfers", "after both votes, before the decision").await;
+    page.slide("coordinator", "after both votes, before the decision").await;
     drop_with(&page, "*doubt*").await;
     page.pick_up(part(".faults [data-fault]")).await;
-    page.move_onto(button("Weak spots")).await;
+    page.move_onto(button("Explore")).await;
     page.says("Let go to remove it");
     page.let_go().await;
     page.has(verdict("Transfer 7 done"));
@@ -70,7 +70,7 @@ async fn keys_move_a_fault_and_announce_its_place_and_outcome() {
     page.press(button("Take “Crash”")).await;
     page.keys(&["ArrowRight"; 3]).await;
     page.has(part(
-        ":focus[aria-valuetext^='transfers: after both votes, before the decision: stuck']",
+        ":focus[aria-valuetext^='coordinator: after both votes, before the decision: stuck']",
     ));
     page.keys(&["Enter"]).await;
     page.has(part(".board.bad"));

@@ -73,7 +73,7 @@ async fn the_list_compares_with_the_run_just_left_also_after_a_reload() {
     let page = charged_twice().await;
     page.set("Fencing tokens", "on").await;
     page.reload().await;
-    page.press(button("Compare with…")).await;
+    page.use_tool("Compare with…").await;
     page.press(button("The run before*")).await;
     page.keys(&["Home"]).await;
     page.has(heading("Before · Fencing tokens: off Order 42 charged twice"));
@@ -83,7 +83,7 @@ async fn the_list_compares_with_the_run_just_left_also_after_a_reload() {
     page.lacks(heading("Before*"));
     page.press(label("charge #2")).await;
     page.press(in_menu("Lose")).await;
-    page.press(button("Compare with…")).await;
+    page.use_tool("Compare with…").await;
     page.press(button("The run before*")).await;
     page.has(heading("Now · lose “charge #2”*"));
 }

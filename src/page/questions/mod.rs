@@ -4,6 +4,7 @@
 //! `faultline_lab` computes the longer answers in a web worker.
 
 pub(crate) mod comparison;
+pub(crate) mod explore;
 pub(crate) mod fixes;
 pub(crate) mod history;
 pub(crate) mod picture_link;

@@ -123,10 +123,11 @@ impl Page {
         self.press(button("Run this script")).await;
     }
 
-    /// Presses a tab of Inspect, or a button that a lesson keeps there.
+    /// Presses a tab of Inspect, a tool behind Explore, or a button that a lesson keeps there.
     pub(crate) async fn use_tool(&self, name: &str) {
         if button(name).all().is_empty() {
-            self.press(button("Inspect")).await;
+            let is_behind = name == "Compare with…" && !button("Explore").all().is_empty();
+            self.press(button(if is_behind { "Explore" } else { "Inspect" })).await;
         }
         self.press(button(name)).await;
     }

@@ -17,6 +17,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::board::BoardProps;
+use crate::page::base::section::Section;
 use crate::page::player::cx::PageCx;
 use crate::page::player::free_play::cluster::Quorum;
 use crate::page::player::free_play::summary::summary;
@@ -42,7 +43,7 @@ const LISTED: usize = 12;
 /// Draws the current step's caption, which screen readers announce.
 pub(crate) fn caption(props: &BoardProps) -> Html {
     let run = props.run.look();
-    let names = run.world().names();
+    let names = narrate::shown_names(props.lang, run.world());
     let split = partition::at(run.branch().log(), run.position(), &run.world().machines());
     let text = match narrate::caption(props.lang, &run) {
         Some(_) if let Some((cuts, partition)) = &split => fill(
@@ -82,8 +83,10 @@ pub(crate) fn under_stage(player: &Player, props: &BoardProps) -> Html {
 /// screen readers get the caption.
 pub(crate) fn step_caption(props: &BoardProps, is_shown: bool) -> Html {
     let run = props.run.look();
-    let names = run.world().names();
-    let record = if is_shown { run.record(run.position()) } else { None };
+    let names = narrate::shown_names(props.lang, run.world());
+    // In the Playground, the wire text is in a message's menu and in Inspect.
+    let has_wire_text = is_shown && props.run.section != Section::Playground;
+    let record = run.record(run.position()).filter(|_| has_wire_text);
     let arrived = record.iter().flat_map(|record| &record.arrived).map(|it| (it.at, &it.text));
     let sent = record.iter().flat_map(|record| &record.sent).map(|it| (it.at, &it.text));
     let line = |(at, text): (InFlight, &String)| {

@@ -7,7 +7,7 @@ pub(crate) mod rush;
 mod tests;
 pub(crate) mod view;
 
-use faultline_engine::words;
+use faultline_engine::words::{self, Text};
 use yew::prelude::*;
 
 use super::crumb::ALL_PROTOCOLS;
@@ -21,6 +21,7 @@ use crate::page::base::section::Section;
 use crate::page::player::cx::Effect;
 use crate::page::player::free_play::without_story;
 use crate::page::player::runs::RunId;
+use crate::page::questions::explore::tool;
 use crate::page::widgets::context::{Link, way_back};
 use draft::{DraftMessage, OpenDraft};
 use rush::{Rush, RushMessage};
@@ -61,6 +62,21 @@ sendable!(DraftMessage, in PlaygroundMessage::Draft);
 sendable!(RushMessage, in PlaygroundMessage::Rush);
 
 impl Playground {
+    /// Draws the Playground's own entries of Explore, if it is the open section.
+    pub(crate) fn tools(&self, cx: &SectionCx) -> Html {
+        const HOW_MANY: Text =
+            Text::new("How many of 1,000 customers are harmed?", "1000 个用户里有多少会受损？");
+        let (run, lang) = (self.run_screen.run(cx), cx.lang());
+        let is_offered =
+            cx.section() == Section::Playground && run.is_free() && self.back_to_rush(cx).is_none();
+        let rush = is_offered.then(|| self.rush_of(&without_story(run.look().setup()))).flatten();
+        html! {
+            if let Some(to) = rush {
+                { tool(html! { <Link {to}>{ words::rush::TITLE.say(lang) }</Link> }, HOW_MANY, lang) }
+            }
+        }
+    }
+
     pub(crate) fn new(query: String) -> Playground {
         Playground {
             screen: PlaygroundScreen::Protocols,
@@ -157,14 +173,7 @@ impl Screens for Playground {
         if let Some(rush) = self.back_to_rush(cx) {
             return way_back(rush, rush::view::BACK.say(lang));
         }
-        let rush =
-            run.is_free().then(|| self.rush_of(&without_story(run.look().setup()))).flatten();
-        html! {
-            <p class="crumb">
-                <Link to={Route::Home(Section::Playground)}>{ ALL_PROTOCOLS.say(lang) }</Link>
-                if let Some(to) = rush { <Link {to} class="to-rush">{ words::rush::TITLE.say(lang) }</Link> }
-            </p>
-        }
+        way_back(Route::Home(Section::Playground), ALL_PROTOCOLS.say(lang))
     }
 
     fn follow(&mut self, cx: &mut SectionCx) {

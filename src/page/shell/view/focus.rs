@@ -9,6 +9,8 @@ use crate::page::questions::weak_spots::{ShownMap, map_behind_undo};
 use crate::page::shell::state::State;
 use crate::page::widgets::focus::{FOCUSED, focus_next, focus_without_scrolling, follow, next};
 
+const OPENER_OF_MAP: &str = "[name=explore], [name=weak-spots]";
+
 /// Updates the focus after each render. The first screen does not take the focus, because it may be
 /// embedded in another page.
 #[hook]
@@ -45,7 +47,7 @@ pub(crate) fn use_next(state: &State) {
             return follow();
         }
         let has_closed_map = (left.2).3 && !phase.3 && (screen.0).1.is_none() && !is_from_map;
-        if has_closed_map && let Ok(Some(opener)) = document().query_selector("[name=weak-spots]") {
+        if has_closed_map && let Ok(Some(opener)) = document().query_selector(OPENER_OF_MAP) {
             return drop(focus_without_scrolling(&opener));
         }
         // On a phone, the user may have scrolled down on the previous screen.

@@ -12,8 +12,6 @@ use yew::prelude::*;
 use super::panes::{CodeExtent, shows_story, shows_whole_code, use_panes};
 use crate::page::base::choices::{Dialog, DisplayMode};
 use crate::page::base::section::Section;
-use crate::page::player::Player;
-use crate::page::player::cx::PageCx;
 use crate::page::player::diagram::size::use_size;
 use crate::page::player::drag::held::HeldFault;
 use crate::page::player::drag::late_fault::moved_fault_note;
@@ -29,7 +27,7 @@ use crate::page::player::view::transport::transport;
 use crate::page::questions::comparison::compared;
 use crate::page::questions::fixes::view::{fix_note, fixes_under_why};
 use crate::page::questions::history::HistoryTab;
-use crate::page::questions::row::{questions, run_head, to_search, to_settings};
+use crate::page::questions::row::{lesson_tools, run_head};
 use crate::page::questions::sheet::panel::JobPanel;
 use crate::page::questions::sheet::view::lab_sheet;
 use crate::page::questions::weak_spots::in_lesson::LessonMaps;
@@ -212,7 +210,7 @@ pub(crate) fn RunScreenView(props: &RunScreenProps) -> Html {
                     { timeline_place(&screen.player, cx, &place, size, compared(&screen.player), screen.player.panel::<OpenWhy>().map(|why| why.drawn())) }
                     { asked_why(&screen.player).map(|why| why::view::sentences(&screen.player, cx, &why)).unwrap_or_default() }
                 </section>
-                if has_head { { run_head(&screen.player, cx, &facts) } } else { { board(&facts) } }
+                if has_head { { run_head(&screen.player, cx, &facts, page.playground.tools(cx)) } } else { { board(&facts) } }
                 { fixes_under_why(&screen.player, cx) }
             </div>
             { drawer.clone() }
@@ -238,15 +236,6 @@ pub(crate) fn story(page: &State) -> Html {
                 { free_play(screen, cx, crumb()) }
             }
         </section>
-    }
-}
-
-/// Draws the buttons that free play has on its screen, for a lesson's Inspect.
-fn lesson_tools(player: &Player, cx: &PageCx) -> Html {
-    html! {
-        if player.run(cx).lesson_state().is_some() && compared(player).is_none() {
-            <div class="lesson-tools">{ questions(player, cx) }{ to_search(cx.lang(), None) }{ to_settings(cx.lang()) }</div>
-        }
     }
 }
 

@@ -3,7 +3,7 @@
 use faultline_engine::run::turns::has_turn;
 use faultline_engine::script::Change;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Text, anomaly, grid, narrate};
+use faultline_engine::words::{Lang, Text, anomaly, grid, narrate};
 use faultline_kernel::NodeId;
 use faultline_lab::Command;
 use faultline_lessons::LESSONS;
@@ -67,7 +67,6 @@ pub(crate) fn actions(player: &Player, cx: &PageCx) -> Html {
         Some(html! { <button type="button" {onclick}>{ label }</button> })
     };
     let cures: Vec<Html> = cures.filter_map(cure).collect();
-    let edit = on_click(PageMessage::Edit(Editor::Sql));
     let refusal = wallet::refusal(world).map(|refusal| grid::refusal(lang, refusal));
     html! {
         <div class="sql-actions">
@@ -79,18 +78,24 @@ pub(crate) fn actions(player: &Player, cx: &PageCx) -> Html {
                 <h3 id="cures-title">{ CURES.say(lang) }</h3>
                 <div class="buttons-row" role="group" aria-labelledby="cures-title">{ for cures }</div>
             }
-            <div class="buttons-row">
-                <button type="button" onclick={on_click(ask(Command::Grid))}>{ grid::TITLE.say(lang) }</button>
-                <button type="button" onclick={edit}>{ EDIT.say(lang) }</button>
-            </div>
         </div>
+    }
+}
+
+/// Draws the ways to the grid of engines and levels, and to the editor.
+pub(crate) fn tools(lang: Lang) -> Html {
+    html! {
+        <>
+            <button type="button" class="link" onclick={on_click(ask(Command::Grid))}>{ grid::TITLE.say(lang) }</button>
+            <button type="button" class="link" onclick={on_click(PageMessage::Edit(Editor::Sql))}>{ EDIT.say(lang) }</button>
+        </>
     }
 }
 
 /// Draws a button for each node that runs statements.
 pub(crate) fn scheduler(player: &Player, cx: &PageCx) -> Html {
     let run = player.run(cx).look();
-    let (world, names) = (run.world(), run.world().names());
+    let (world, names) = (run.world(), narrate::spoken_names(cx.lang(), run.world()));
     let button = |node: NodeId| {
         html! {
             <button type="button" disabled={!has_turn(world, node)} onclick={on_click(FreePlayMessage::Turn(node))}>

@@ -32,7 +32,8 @@ pub(crate) struct ClusterBarProps {
 
 #[component]
 pub(crate) fn ClusterBar(ClusterBarProps { run }: &ClusterBarProps) -> Html {
-    let (lang, run) = (use_lang(), run.look());
+    // Another size would leave a draft, so there it is only among the settings.
+    let (lang, is_draft, run) = (use_lang(), run.draft.is_some(), run.look());
     let heals = run.world().cuts().into_iter().map(|(from, to)| Action::Heal(from, to));
     let heals: Vec<_> = heals.map(Instruction::Do).collect();
     let is_whole = heals.is_empty();
@@ -41,7 +42,7 @@ pub(crate) fn ClusterBar(ClusterBarProps { run }: &ClusterBarProps) -> Html {
     } else {
         (Icon::TICK, HEAL, heals)
     };
-    let size = cluster::size(run.setup()).map(|(quantity, least, most)| {
+    let size = cluster::size(run.setup()).filter(|_| !is_draft).map(|(quantity, least, most)| {
         let count = run.setup().settings.count_of(quantity);
         let button = |sign: &'static str, label: Text, count: u64| html! {
             <button type="button" disabled={!(least..=most).contains(&count)} aria-label={label.say(lang)} title={label.say(lang)}

@@ -50,6 +50,7 @@ pub(crate) fn free_play(screen: &RunScreen, cx: &SectionCx, crumb: Html) -> Html
     let is_bare = is_free && run.script().is_none();
     let is_sql = run.look().world().interleaves();
     let entry = run.look().setup().entry;
+    let gloss = entry.gloss.say(lang);
     let has_left_defaults = run.section == Section::Playground
         && (!is_bare || *run.look().setup() != free_play::defaults(entry));
     let made = || html! { <>if is_sql { { sql::actions(&screen.player, cx) } }{ faults(&screen.player, cx) }</> };
@@ -57,11 +58,11 @@ pub(crate) fn free_play(screen: &RunScreen, cx: &SectionCx, crumb: Html) -> Html
         <>
             <div class={classes!("story", is_bare.then_some("playground"))}>
                 { crumb }
-                { task(&screen.player, cx, run.look().setup().entry.gloss.say(lang)) }
+                { task(&screen.player, cx, if is_bare { "" } else { gloss }) }
                 { cured_runs(run) }
                 { left_note(run, lang) }
                 if is_bare { { version_choice(&screen.player, cx) }{ switches(&screen.player, cx) } }
-                { to_settings(lang) }
+                if !is_bare { { to_settings(lang) } }
                 { tray(&screen.player, cx) }
                 if is_free {
                     if is_bare {
@@ -71,18 +72,20 @@ pub(crate) fn free_play(screen: &RunScreen, cx: &SectionCx, crumb: Html) -> Html
                     }
                     { no_harm_note(&screen.player, cx) }
                 }
-                // Hide these buttons if the user's task is to cure the run, which begins with the settings.
-                if run.script_to_cure().is_none() {
-                    <div class="buttons-row">
-                        { to_search(lang, None) }
+                <div class="story-links">
+                    if is_bare { { about(&screen.player, cx, gloss) }{ to_settings(lang) } }
+                    if is_free && is_sql { { sql::tools(lang) } }
+                    // The user's task may be to cure the run, which begins with the settings.
+                    if run.script_to_cure().is_none() {
+                        { to_search(lang, is_bare.then_some("link")) }
                         if is_free && has_left_defaults {
-                            <button type="button" onclick={on_click(FreePlayMessage::OpenProtocol(protocol_id(entry)))}>{ DEFAULTS.say(lang) }</button>
+                            <button type="button" class="link" onclick={on_click(FreePlayMessage::OpenProtocol(protocol_id(entry)))}>{ DEFAULTS.say(lang) }</button>
                         }
                         if let Some(back) = screen.back_to_lesson(cx) {
-                            <button type="button" onclick={on_click(back)}>{ TO_LESSON.say(lang) }</button>
+                            <button type="button" class="link" onclick={on_click(back)}>{ TO_LESSON.say(lang) }</button>
                         }
-                    </div>
-                }
+                    }
+                </div>
             </div>
             if is_free && is_sql {
                 { sql::scheduler(&screen.player, cx) }
@@ -115,9 +118,12 @@ pub(crate) fn draft_story(
                 { faults(player, cx) }
                 { mistakes(player, cx, open, draft) }
                 { (!has_just_applied_fix(player, cx)).then(|| no_harm_note(player, cx)) }
-                <div class="draft-more">
+                <div class="story-links">
                     { about(player, cx, gloss.say(lang)) }
-                    <Tasks run={run.clone()} is_folded=true>{ to_search(lang, Some("link")) }</Tasks>
+                    <Tasks run={run.clone()} is_folded=true>
+                        { to_search(lang, Some("link")) }
+                        if is_sql { { sql::tools(lang) } }
+                    </Tasks>
                     { settings_link(SETTINGS.say(lang)) }
                     { reset_link(cx, draft) }
                 </div>
