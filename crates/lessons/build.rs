@@ -1,4 +1,4 @@
-//! Lists the built-in scripts, listings, mistakes and drafts, and decides which of them the page gets.
+//! Lists the built-in scripts, listings, mistakes, drafts and purposes, and decides which of them the page gets.
 //!
 //! With the name of a file as its argument, it writes the site's `lessons.txt` there instead: see `tools/hooks/lessons`.
 
@@ -35,6 +35,7 @@ fn main() -> io::Result<()> {
 
     fs::write(out.join("mistakes.txt"), joined("mistakes")?)?;
     fs::write(out.join("drafts.txt"), joined("draft")?)?;
+    fs::write(out.join("purposes.txt"), joined("purposes")?)?;
     let mut listings = beside_protocols("listing")?;
     listings.retain(|(name, _)| !is_loaded_later || FIRST_LISTINGS.contains(&name.as_str()));
     fs::write(out.join("listings.rs"), format!("&{listings:#?}"))?;
@@ -50,7 +51,7 @@ fn main() -> io::Result<()> {
     fs::write(out.join("scripts.rs"), format!("&[\n{list}]"))
 }
 
-/// Joins scripts, listings, mistakes, drafts, levels and the glossary, each after a form feed and its name. `src/page/shell/view/texts.rs` loads them.
+/// Joins scripts, listings, mistakes, drafts, purposes, levels and the glossary, each after a form feed and its name. `src/page/shell/view/texts.rs` loads them.
 fn loaded_later() -> io::Result<String> {
     let mut all = String::new();
     for (name, text) in scripts_of_page()? {
@@ -59,6 +60,7 @@ fn loaded_later() -> io::Result<String> {
     all += &joined("listing")?;
     all += &joined("mistakes")?;
     all += &joined("draft")?;
+    all += &joined("purposes")?;
     all += "\x0clevels.txt\n";
     all += &without_comments(&fs::read_to_string(LEVELS)?);
     all += "\x0cglossary.terms\n";

@@ -23,6 +23,7 @@ async fn a_delayed_message_arrives_that_much_later() {
     page.press(button("Timeline")).await;
     page.press(button("Both")).await;
     page.select(on_timeline("Message gateway → worker-a*")).await;
+    page.press(in_menu("More")).await;
     page.press(in_menu("15 s")).await;
     page.press(in_menu("Delay 15 s")).await;
     page.has(part(".clock .time").named("0*"));
@@ -32,13 +33,24 @@ async fn a_delayed_message_arrives_that_much_later() {
 }
 
 #[wasm_bindgen_test]
+async fn a_pressed_message_says_what_it_is_for_and_keeps_its_wire_text_under_more() {
+    let page = Page::with_script(PREPARING).await;
+    page.press(on_stage("Envelope from coordinator to bank-south: PREPARE*")).await;
+    page.says("No money moves until all have voted YES");
+    page.says("If it is lost: after 3 s, the coordinator decides to abort");
+    page.lacks(part(".fault-menu code"));
+    page.press(in_menu("More")).await;
+    page.has(part(".fault-menu code").named("PREPARE 7.1 100.00"));
+}
+
+#[wasm_bindgen_test]
 async fn a_lost_message_never_arrives() {
     let page = Page::with_script(PREPARING).await;
-    page.cause("Envelope from transfers to bank-south: PREPARE*", "Lose").await;
+    page.cause("Envelope from coordinator to bank-south: PREPARE*", "Lose").await;
     page.step_until(on_stage("bank-north*Commit or abort*")).await;
     page.keys(&["ArrowRight"]).await;
     page.lacks(on_stage("bank-south*Commit or abort*"));
-    page.lacks(on_stage("Envelope from transfers to bank-south*"));
+    page.lacks(on_stage("Envelope from coordinator to bank-south*"));
     page.has(part(".faults .what").named("lose*PREPARE*"));
 }
 
@@ -49,6 +61,7 @@ async fn a_message_is_doubled_and_then_one_copy_is_dropped_and_the_other_deliver
     page.press(button("Timeline")).await;
     let under_way = || part(".diagram-flight").all().len();
     page.select(on_timeline("Message *arrives in*")).await;
+    page.press(in_menu("More")).await;
     page.press(in_menu("Duplicate")).await;
     assert_eq!(under_way(), 2);
     page.select(on_timeline("Message *arrives in*")).await;
@@ -57,6 +70,7 @@ async fn a_message_is_doubled_and_then_one_copy_is_dropped_and_the_other_deliver
     page.press(in_menu("Lose")).await;
     assert_eq!((page.step(), under_way()), (3, 1));
     page.select(on_timeline("Message *arrives in*")).await;
+    page.press(in_menu("More")).await;
     page.press(in_menu("Deliver now")).await;
     page.says("gateway asks worker-a to pay order 42");
 }
@@ -67,6 +81,7 @@ async fn a_fault_that_cannot_happen_is_missing_and_says_why() {
     page.keys(&["ArrowRight"; 3]).await;
     page.press(button("Timeline")).await;
     page.select(on_timeline("Message redis → worker-a*")).await;
+    page.press(in_menu("More")).await;
     page.lacks(in_menu("Duplicate"));
     page.says("TCP connection, which delivers nothing twice");
 }

@@ -35,6 +35,7 @@ mod outline;
 pub mod own;
 pub mod plan;
 mod predictions;
+pub mod purposes;
 mod questions;
 pub mod reading_paths;
 mod rehearsal;

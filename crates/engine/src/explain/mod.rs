@@ -4,6 +4,7 @@
 pub mod compare;
 pub mod cures;
 pub mod guilt;
+pub mod lost_message;
 pub mod map;
 pub mod minimise;
 mod reduce;

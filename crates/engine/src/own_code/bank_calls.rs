@@ -84,14 +84,9 @@ fn begun(step: usize, transfer: PaymentId, event: &Event) -> Option<BankCall> {
 
 /// Finds the step that sent the message which `step` handles. A duplicate counts as its original.
 pub(super) fn origin(run: &Timeline, step: usize) -> Option<usize> {
-    let mut message = run.index().arrival(step)?;
+    let message = run.index().arrival(step)?;
     if !matches!(message.ended, Some((_, Fate::Handled))) {
         return None;
     }
-    while message.nth_send.is_none() {
-        let copied = message.sent as usize;
-        let (original, _) = run.record(copied)?.moved?;
-        message = &run.index().messages()[run.under_way(copied - 1).number(original)? as usize];
-    }
-    Some(message.sent as usize)
+    Some(run.original(*message)?.sent as usize)
 }

@@ -15,6 +15,7 @@ mod outcome;
 pub mod partition;
 pub(super) mod play_out;
 mod repeats;
+mod sent;
 pub mod slow;
 pub(crate) mod timeline;
 pub mod turns;

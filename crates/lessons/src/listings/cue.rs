@@ -25,7 +25,7 @@ impl Cue {
 }
 
 /// Returns the text that `{}` captures, if the cue matches. The text is empty for a cue without `{}`.
-pub(super) fn capture<'a>(cue: &str, facts: &'a [String]) -> Option<&'a str> {
+pub(crate) fn capture<'a>(cue: &str, facts: &'a [String]) -> Option<&'a str> {
     let find = |pattern: &str| facts.iter().find_map(|fact| matches(pattern, fact));
     cue.split(" & ").try_fold("", |captured, pattern| match pattern.strip_prefix("not ") {
         Some(pattern) => find(pattern).is_none().then_some(captured),

@@ -15,7 +15,7 @@ pub mod files;
 mod parse;
 mod printed;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod tracker;
 pub mod twin;
 

@@ -1,7 +1,7 @@
 //! A page's question: its text, its moment, and the screen that shows it.
 
 use faultline_engine::Until;
-use faultline_engine::words::narrate::{event_sentence, span, spoken_names};
+use faultline_engine::words::narrate::{event_sentence, shown_names, span, spoken_names};
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 
@@ -38,6 +38,23 @@ impl LessonState {
         let question = self.part(self.at).and_then(|part| part.question.as_ref());
         question.is_some_and(|question| question.about.is_some() || question.moment.is_some())
             && self.pages[self.at].judged_run != self.narrated_run()
+    }
+
+    /// Tells whether saying how the shown run would end after a fault could answer a question or solve a goal: one on
+    /// this page, or a later one about the same run.
+    pub fn withholds_replays(&self) -> bool {
+        let asks = |page: usize| {
+            self.part(page).is_some_and(|part| part.question.is_some())
+                || self.goal_lines(page).is_some()
+        };
+        let is_near = |page: &usize| {
+            let runs = [self.pages[*page].run, self.pages[*page].judged_run];
+            *page == self.at || runs.contains(&self.shown_run())
+        };
+        self.prologue
+            || self.is_at_fix
+            || self.review.is_some()
+            || (self.at..self.count()).filter(is_near).any(asks)
     }
 
     /// Returns the run that answers a page's question.
@@ -77,7 +94,7 @@ impl LessonState {
                 choices: self.mixed(page, own().collect()),
             });
         };
-        let names = self.judging(page).timeline().world().names();
+        let names = shown_names(lang, self.judging(page).timeline().world());
         let choices = answer.choices.iter().map(|choice| choice_text(lang, &names, choice));
         let text = if question.text.is_empty() {
             let moment = match question.moment.as_ref().map(|it| it.what) {

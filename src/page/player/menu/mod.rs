@@ -2,6 +2,7 @@
 
 pub(crate) mod content;
 pub(crate) mod lengths;
+mod message;
 pub(crate) mod popover;
 #[cfg(test)]
 mod tests;
@@ -128,7 +129,7 @@ impl FaultMenu<'_> {
                     is_timed: true,
                     ..self.choice(Icon::CLOCK, words::PAUSE_FOR, &duration(lasts), &[])
                 };
-                vec![crash, one(Icon::PAUSE, words::PAUSE_FOR_GOOD, Action::Pause(node)), timed]
+                vec![crash, timed]
             }
             Some(Health::Paused) => {
                 vec![crash, one(Icon::RESUME, words::RESUME, Action::Resume(node))]
@@ -146,15 +147,27 @@ impl FaultMenu<'_> {
             }
             None => self.reconnect(&partition),
         });
-        // Offer to fire a replica's election timeout.
-        let timers = cluster::time_out(world, node);
-        if world.health(node) == Some(Health::Up) && !timers.is_empty() {
-            choices.push(MenuChoice {
-                message: PlayerMessage::Give(timers, None),
-                ..self.choice(Icon::CLOCK, TIME_OUT, "", &[])
-            });
-        }
         choices
+    }
+
+    /// Lists a running node's pause without an end, and a replica's election time-out.
+    fn for_running_node(&self, node: NodeId) -> Vec<MenuChoice> {
+        let timers = cluster::time_out(self.run.look().world(), node);
+        let time_out = (!timers.is_empty()).then(|| MenuChoice {
+            message: PlayerMessage::Give(timers, None),
+            ..self.choice(Icon::CLOCK, TIME_OUT, "", &[])
+        });
+        let pause = (!self.awaits_pause()).then(|| self.endless_pause(node));
+        pause.into_iter().chain(time_out).collect()
+    }
+
+    fn endless_pause(&self, node: NodeId) -> MenuChoice {
+        self.choice(Icon::PAUSE, words::PAUSE_FOR_GOOD, "", &[Action::Pause(node)])
+    }
+
+    /// Tells whether a lesson waits for a pause, which may need another length than the usual one.
+    fn awaits_pause(&self) -> bool {
+        matches!(self.wanted(), Some(Action::Pause(_)))
     }
 
     /// Returns a choice for the fault that a lesson waits for, if a card has no button for that fault.
@@ -163,6 +176,9 @@ impl FaultMenu<'_> {
     /// because envelopes can cover a whole wire on a phone.
     fn for_lesson(&self, node: NodeId) -> Option<MenuChoice> {
         let action = match self.wanted()? {
+            Action::Pause(_) if self.run.look().world().health(node) == Some(Health::Up) => {
+                return Some(self.endless_pause(node));
+            }
             Action::Jump(_, jump) => Action::Jump(node, jump),
             Action::Skew(_, rate) => Action::Skew(node, rate),
             cut @ Action::Cut(from, to) if from == node => {
@@ -173,8 +189,8 @@ impl FaultMenu<'_> {
         Some(self.choice(Icon::CLOCK, gesture::of_clock(action), "", &[action]))
     }
 
-    /// Lists the rarer faults of a node: its timers and clock, and single links.
-    fn more_for_node(&self, node: NodeId) -> Vec<MenuChoice> {
+    /// Lists the faults of a node's timers and clock, and of its single links.
+    fn for_parts_of_node(&self, node: NodeId) -> Vec<MenuChoice> {
         let run = self.run.look();
         let mut choices = self.for_timers(node, None);
         for (sign, jump) in [('+', Jump::Forward(JUMP)), ('−', Jump::Back(JUMP))] {

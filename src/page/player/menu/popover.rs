@@ -70,6 +70,9 @@ fn place(menu: &HtmlElement, (x, y): (f64, f64)) {
 #[derive(Properties, PartialEq)]
 pub(super) struct PopoverProps {
     pub(super) title: String,
+    /// What a message is for, to be read out. A menu that has this draws its own heading in place of the title.
+    #[prop_or_default]
+    pub(super) description: Option<String>,
     /// The menu's anchor, or `None` if a caller of the library made the selection. The menu then
     /// appears below the picture.
     pub(super) anchor: Option<MenuAnchor>,
@@ -118,10 +121,11 @@ pub(super) fn Popover(props: &PopoverProps) -> Html {
             dismiss.emit(());
         }
     };
+    let kind = props.description.is_some().then_some("of-message");
     html! {
-        <div class={classes!("fault-menu", props.anchor.is_none().then_some("unanchored"))} ref={menu}
-            role="group" tabindex="-1" aria-label={props.title.clone()} {onkeydown}>
-            <code>{ &props.title }</code>
+        <div class={classes!("fault-menu", kind, props.anchor.is_none().then_some("unanchored"))} ref={menu}
+            role="group" tabindex="-1" aria-label={props.title.clone()} aria-description={props.description.clone()} {onkeydown}>
+            if kind.is_none() { <code>{ &props.title }</code> }
             { props.children.clone() }
         </div>
     }

@@ -3,19 +3,22 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use faultline_engine::words::{Lang, stage as words};
+use faultline_engine::words::{Lang, Text, stage as words};
 use faultline_kernel::Span;
 use yew::prelude::*;
 
-use super::content::{MenuContent, MenuSubject};
+use super::content::{Depth, MenuContent, MenuSubject};
 use super::lengths::Timers;
+use super::message::MessageMenu;
 use super::popover::{MenuAnchor, Popover};
 use super::{FaultMenu, MenuChoice};
 use crate::page::player::PlayerMessage;
 use crate::page::player::run::Run;
 use crate::page::widgets::context::send;
 
-#[derive(Properties, PartialEq)]
+const PARTS: Text = Text::new("Clock, timers and links", "时钟、定时器和链路");
+
+#[derive(Clone, Properties, PartialEq)]
 pub(in crate::page) struct MenuViewProps {
     pub(in crate::page) run: Run,
     pub(in crate::page) lang: Lang,
@@ -38,22 +41,42 @@ pub(in crate::page) struct MenuViewProps {
 
 #[component]
 pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
-    let (run, lang) = (props.run.look(), props.lang);
-    let menu = FaultMenu { run: &props.run, lang };
-    let length = use_state(|| {
+    if props.subject.is_message(&props.run.look()) {
+        html! { <MessageMenu ..props.clone() /> }
+    } else {
+        html! { <FaultsMenu ..props.clone() /> }
+    }
+}
+
+/// Keeps the length that is chosen for a menu's timed faults.
+#[hook]
+pub(super) fn use_length(props: &MenuViewProps) -> UseStateHandle<Span> {
+    use_state(|| {
+        let (run, menu) = (props.run.look(), FaultMenu { run: &props.run, lang: props.lang });
         let nodes: Vec<_> = run.world().world().node_ids().collect();
         menu.a_while(props.longest_timer.unwrap_or_else(|| Timers::of(&run, &nodes).longest()))
-    });
+    })
+}
 
-    let shows_rare = use_state(|| false);
+#[component]
+fn FaultsMenu(props: &MenuViewProps) -> Html {
+    let (run, lang) = (props.run.look(), props.lang);
+    let menu = FaultMenu { run: &props.run, lang };
+    let length = use_length(props);
+
+    let depth = use_state(|| Depth::Usual);
     // Memoise the content, because the stage draws many frames for each step.
-    let inputs = (props.run.clone(), lang, props.subject.clone(), *length, *shows_rare);
+    let inputs = (props.run.clone(), lang, props.subject.clone(), *length, *depth);
     let known = use_memo(inputs, |_| {
         let mut content = menu.content(&props.subject, *length)?;
-        if *shows_rare && let Some(node) = content.node {
-            content.rare = menu.rare_for_node(node);
+        match (content.node, *depth) {
+            (Some(node), Depth::More) => content.rare = menu.rare_for_node(node),
+            (Some(node), Depth::Parts) => content.rare = menu.for_parts_of_node(node),
+            _ => {}
         }
-        let is_timed = content.usual.iter().any(|choice| choice.is_timed);
+        // A machine's pause has its other lengths behind More.
+        let shows_lengths = content.node.is_none() || *depth == Depth::More || menu.awaits_pause();
+        let is_timed = shows_lengths && content.usual.iter().any(|choice| choice.is_timed);
         Some((is_timed.then(|| Timers::of(&run, &content.waiting)), content))
     });
     let Some((timers, MenuContent { title, usual, rare, node, remarks, .. })) = &*known else {
@@ -63,7 +86,8 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
     let button = |choice| button(props, choice, &is_spent);
     let usual: Vec<_> = props.lesson_move.iter().chain(usual).collect();
     let buttons = |is_timed: bool| {
-        let choices = usual.iter().filter(|choice| choice.is_timed == is_timed);
+        let choices =
+            usual.iter().filter(|choice| (choice.is_timed && timers.is_some()) == is_timed);
         choices.map(|choice| button(choice)).collect::<Html>()
     };
     let choose_length = length.setter();
@@ -81,7 +105,11 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
     if usual.first().is_some_and(|choice| choice.is_timed) {
         rows.reverse();
     }
-    let is_expanded = *shows_rare;
+    let (is_expanded, shows_parts) = (*depth != Depth::Usual, *depth == Depth::Parts);
+    let unfold = |to: Depth| {
+        let depth = depth.setter();
+        move |_: MouseEvent| depth.set(to)
+    };
     let choices = usual.len() + if is_expanded { rare.len() } else { 0 };
     html! {
         <Popover title={title.clone()} anchor={props.anchor.clone()} {choices} dismiss={&props.close}>
@@ -89,9 +117,13 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
             for remark in remarks { <small>{ remark }</small> }
             if node.is_some() || !rare.is_empty() {
                 <button type="button" class="link" aria-expanded={is_expanded.to_string()}
-                    onclick={move |_| shows_rare.set(!is_expanded)}>{ words::MORE.say(lang) }</button>
+                    onclick={unfold(if is_expanded { Depth::Usual } else { Depth::More })}>{ words::MORE.say(lang) }</button>
             }
             <div class="rare">if is_expanded { for choice in rare { { button(choice) } } }</div>
+            if is_expanded && node.is_some() {
+                <button type="button" class="link parts" aria-expanded={shows_parts.to_string()}
+                    onclick={unfold(if shows_parts { Depth::More } else { Depth::Parts })}>{ PARTS.say(lang) }</button>
+            }
         </Popover>
     }
 }
@@ -99,14 +131,12 @@ pub(in crate::page) fn MenuView(props: &MenuViewProps) -> Html {
 /// Draws the button of a choice. Among buttons that share `is_spent`, only the first click counts:
 /// a message is identified by its queue position, which may belong to another message after that
 /// click.
-fn button(props: &MenuViewProps, choice: &MenuChoice, is_spent: &Rc<Cell<bool>>) -> Html {
+pub(super) fn button(
+    props: &MenuViewProps,
+    choice: &MenuChoice,
+    is_spent: &Rc<Cell<bool>>,
+) -> Html {
     let messages = choice.messages(props.run.look().position());
-    let is_asked = match (&messages[..], props.run.lesson_state()) {
-        ([PlayerMessage::Give(gesture, lasts)], Some(lesson_state)) => {
-            lesson_state.is_solved_by(gesture, *lasts)
-        }
-        _ => false,
-    };
     let (close, is_spent) = (props.close.clone(), Rc::clone(is_spent));
     // On the timeline the user has chosen the moment, so only the stage's menu may move a fault.
     let is_on_stage = props.is_on_stage;
@@ -122,7 +152,17 @@ fn button(props: &MenuViewProps, choice: &MenuChoice, is_spent: &Rc<Cell<bool>>)
             }
         }
     };
-    choice.button(if is_asked { "asked" } else { "" }, onclick.into())
+    choice.button(if is_asked(&props.run, choice) { "asked" } else { "" }, onclick.into())
+}
+
+/// Tells whether a choice is the fault that a lesson asks for.
+pub(super) fn is_asked(run: &Run, choice: &MenuChoice) -> bool {
+    match (&choice.messages(run.look().position())[..], run.lesson_state()) {
+        ([PlayerMessage::Give(gesture, lasts)], Some(lesson_state)) => {
+            lesson_state.is_solved_by(gesture, *lasts)
+        }
+        _ => false,
+    }
 }
 
 impl MenuChoice {

@@ -3,7 +3,7 @@
 mod diffs;
 mod locks;
 mod readings;
-mod runs;
+pub(crate) mod runs;
 mod sql;
 mod tracking;
 mod truth;
@@ -26,7 +26,7 @@ static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
 });
 
 /// Lists the files with an extension below a folder, sorted.
-fn paths(folder: &Path, extension: &str) -> Vec<PathBuf> {
+pub(crate) fn paths(folder: &Path, extension: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for path in fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
         if path.is_dir() {

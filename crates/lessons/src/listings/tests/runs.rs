@@ -1,4 +1,4 @@
-//! The runs that a protocol's listings are checked against.
+//! The runs that a protocol's listings and purposes are checked against.
 
 use std::fs;
 use std::path::Path;
@@ -22,7 +22,7 @@ pub(super) fn cures(script: &Script) -> Vec<Script> {
 }
 
 /// Lists every built-in script, its cures and further runs, and the scripts that reach rare lines. Each has a name.
-pub(super) fn scripts() -> Vec<(String, Script)> {
+pub(crate) fn scripts() -> Vec<(String, Script)> {
     let mut all = Vec::new();
     for built_in in BUILT_IN {
         let (script, sequels) = Script::parse_with_sequels(built_in.text).unwrap();
@@ -42,7 +42,7 @@ pub(super) fn scripts() -> Vec<(String, Script)> {
 }
 
 /// Plays each value of each switch without faults, and then random switches under random faults.
-pub(super) fn random(entry: &'static Entry) -> Vec<(String, Timeline)> {
+pub(crate) fn random(entry: &'static Entry) -> Vec<(String, Timeline)> {
     let mut runs = vec![play(Setup::of(entry), None)];
     for switch in entry.knobs.switches {
         for value in &switch.values[1..] {

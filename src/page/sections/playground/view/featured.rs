@@ -156,6 +156,14 @@ mod tests {
     }
 
     #[test]
+    fn the_messages_of_every_card_say_what_they_are_for() {
+        for FeaturedSystem { protocol, .. } in &FEATURED {
+            let entry = find_protocol(protocol).unwrap();
+            assert!(faultline_lessons::purposes::are_declared_for(entry), "{protocol}");
+        }
+    }
+
+    #[test]
     fn every_picture_shows_its_cards_protocol_and_can_be_read() {
         for FeaturedSystem { protocol, cover, step, .. } in &FEATURED {
             assert_eq!(
