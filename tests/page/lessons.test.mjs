@@ -36,7 +36,7 @@ const further = [
   { title: "The herd", mistake: ONCE, sides: [/charged once[^]*messages\s+170/, /charged once[^]*messages\s+114/] },
   {
     title: "The coordinator who never came back",
-    mistake: "Transfer 7 blocked: banks in doubt",
+    mistake: "Transfer 7 blocked: waiting for a decision",
     cured: "Transfer 7 done",
     sides: [/blocked[^]*alice\s*1000\.00/, /Transfer 7 done[^]*alice\s*900\.00/],
   },
@@ -50,7 +50,7 @@ const further = [
     title: "Undoing a payment",
     mistake: "Transfer 7 half done so far",
     cured: "Transfer 7 not done",
-    sides: [/not done[^]*bob\s*-100\.00/, /not done[^]*bob\s*0\.00/],
+    sides: [/overdrawn[^]*bob\s*-100\.00/, /not done[^]*bob\s*0\.00/],
   },
   {
     title: "Did the charge go through?",
@@ -60,21 +60,21 @@ const further = [
   },
   {
     title: "The Try that came late",
-    mistake: "Transfer 7 not done, but a bank still waits",
+    mistake: "A bank is left waiting",
     cured: "Transfer 7 aborted",
-    sides: [/a bank still waits[^]*alice\s*1000\.00/, /aborted[^]*alice\s*1000\.00/],
+    sides: [/bank is left waiting[^]*alice\s*1000\.00/, /aborted[^]*alice\s*1000\.00/],
   },
   {
     title: "Nobody waits: Paxos Commit",
-    mistake: "Transfer 7 blocked: banks in doubt",
+    mistake: "Transfer 7 blocked: waiting for a decision",
     cured: "Transfer 7 done",
     sides: [/blocked[^]*bob\s*0\.00/, /Transfer 7 done[^]*bob\s*100\.00/],
   },
   {
     title: "The task that died with its worker",
-    mistake: "Top-up 1 in nobody’s hands",
+    mistake: "Top-up 1 lost",
     cured: CREDITED,
-    sides: [/nobody’s hands[^]*alice\s*0\.00/, /credited[^]*alice\s*100\.00/],
+    sides: [/Top-up 1 lost[^]*alice\s*0\.00/, /credited[^]*alice\s*100\.00/],
   },
   {
     title: "Slow is not dead",
@@ -301,11 +301,19 @@ test("a lease is dragged until Alice pays twice, and its slider stays under the 
   await close();
 });
 
-test("a lesson ends with before and after, and its challenge ticks itself off in the Playground", async () => {
-  const { page, close } = await site.open({ path: "#learn/how-two-phase-commit-works/summary", first: true, reducedMotion: "reduce" });
-  const press = (name) => page.getByRole("button", { name }).click();
+test("a lesson ends with before and after", async () => {
+  const { page, close } = await site.open({ path: "#learn/in-doubt-for-ever/advice", first: true, reducedMotion: "reduce" });
   await expect(page.locator(".comparison .close-up")).toHaveCount(2);
   await assertAccessible(page, "a lesson’s end");
+  await close();
+});
+
+test("an introduction ends on its figure, and its challenge ticks itself off in the Playground", async () => {
+  const { page, close } = await site.open({ path: "#learn/how-two-phase-commit-works/summary", first: true, reducedMotion: "reduce" });
+  const press = (name) => page.getByRole("button", { name }).click();
+  await expect(page.locator(".diagram .diagram-wire")).toHaveCount(10);
+  await assertAccessible(page, "an introduction’s end");
+  await page.locator(".lesson [name=more]").click();
   await press(/^Challenge: Keep both accounts locked/);
   await expect(page.locator(".faults li")).toHaveCount(0);
   await press("Show a solution");

@@ -75,7 +75,7 @@ test("on a phone, each icon of the bar has a word, and the Playground’s hint a
 });
 
 test("on a phone, a hint that opens just above the bar comes into sight with Show me", async () => {
-  const { page, close } = await open({ ...PHONE, height: 664, path: "#playground/commit/two-phase/draft" });
+  const { page, close } = await open({ ...PHONE, height: 664, path: "#playground/agree/raft/draft" });
   // Playwright's own tap would scroll first.
   await button(page, "Hint").evaluate((hint) => {
     scrollBy(0, hint.getBoundingClientRect().bottom - document.querySelector(".controls").getBoundingClientRect().top);

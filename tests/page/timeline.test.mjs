@@ -43,6 +43,18 @@ test("labels have 13 px under the stage, grow as the divider moves, and have 16 
   await close();
 });
 
+for (const [width, height] of [[1440, 900], [1366, 650]]) {
+  test(`at ${width}×${height}, 2PC opens with ten labels and two phases, and zoom comes when it is used`, async () => {
+    const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#playground/commit/two-phase/draft", width, height });
+    await expect(page.locator(".diagram .diagram-wire")).toHaveCount(10);
+    await expect(page.locator(".diagram-phase-name")).toHaveText(["Phase 1: vote", "Phase 2: decide"]);
+    await expect(page.locator(".diagram-buttons, .diagram-hinge")).toHaveCount(0);
+    await page.keyboard.press("+");
+    await page.getByRole("button", { name: "Fit" }).waitFor();
+    await close();
+  });
+}
+
 test("the wheel zooms at the pointer, and a drag pans without moving the playhead", async () => {
   const { page, close } = await expired("timeline");
   const whole = await pause(page);

@@ -64,25 +64,9 @@ impl LessonState {
             && self.interlude().is_none()
     }
 
-    /// Finds the runs that the ending compares: the first and the last.
-    /// A run between them that no part describes replaces the first.
-    fn compared_runs(&self) -> [usize; 2] {
-        let last = self.rehearsals.len() - 1;
-        [(1..last).find(|run| self.pages.iter().all(|page| page.run != *run)).unwrap_or(0), last]
-    }
-
     fn first_and_last(&self, lang: Lang) -> [Outcome; 2] {
         let outcome = |run: &Rehearsal| Outcome::of(lang, &self.lesson().script, run.timeline());
-        self.compared_runs().map(|run| outcome(&self.rehearsals[run]))
-    }
-
-    /// Tells whether this is the last part, and has runs to compare. An introduction needs a first run that breaks.
-    pub fn is_at_ending(&self) -> bool {
-        let has_problem = self.lesson().is_introduction()
-            && self.number() == self.count()
-            && self.interlude().is_none()
-            && !self.rehearsals[0].timeline().broken().is_empty();
-        has_problem || self.is_cured_at_end()
+        [0, self.rehearsals.len() - 1].map(|run| outcome(&self.rehearsals[run]))
     }
 
     /// Tells whether the ending's second run has faults, and lacks none of the first run's.
@@ -127,7 +111,7 @@ impl LessonState {
 
     /// Lists, at the ending, the outcome of the mistake and then of each cure. The learner's own fix is the first cure.
     pub fn before_and_after(&self, lang: Lang) -> Option<Vec<Outcome>> {
-        if !self.is_at_ending() {
+        if !self.is_cured_at_end() {
             return None;
         }
         let mut all = [self.first_and_last(lang).into(), self.other_outcomes(lang)].concat();
@@ -151,15 +135,13 @@ impl LessonState {
     /// Returns the ending's two runs, positioned at the damage and at the story's last stop.
     /// A run whose books still change after that step is positioned at its end.
     pub fn ending_stills(&self) -> [Timeline; 2] {
-        let [first, last] = self.compared_runs();
-        let [mut before, mut after] =
-            [first, last].map(|run| self.rehearsals[run].timeline().clone());
+        let last = self.rehearsals.len() - 1;
+        let [mut before, mut after] = [0, last].map(|run| self.rehearsals[run].timeline().clone());
         let is_final =
             |run: &Timeline, step: usize| run.branch().world(step).books() == run.world().books();
         let last_stop =
             self.pages.iter().rev().nth(1).filter(|page| page.run == last).map(|page| page.step);
-        let cover = if first == 0 { self.cover } else { None };
-        for (run, step) in [(&mut before, cover), (&mut after, last_stop)] {
+        for (run, step) in [(&mut before, self.cover), (&mut after, last_stop)] {
             run.seek(step.filter(|step| is_final(run, *step)).unwrap_or(run.len()));
         }
         match self.own_fix_run() {

@@ -26,6 +26,12 @@ pub trait Worded {
         first_word(&self.words().wire)
     }
 
+    /// Names the phase that this request belongs to, such as `Phase 1: vote`. The timeline writes it above a short run,
+    /// or only the words after the colon if room is short. Replies need no phase.
+    fn phase(&self) -> Option<Text> {
+        None
+    }
+
     /// Returns the message's yes or no, if a [`Tally`](crate::card::Tally) counts it. Captions need this for the last
     /// vote, after which the tally is gone.
     fn as_vote(&self) -> Option<bool> {

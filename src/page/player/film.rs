@@ -10,6 +10,8 @@ pub(crate) struct Film {
     pub(crate) lesson: &'static str,
     /// The text of the film's button.
     pub(crate) label: Text,
+    /// The lesson that explains the film's protocol, if the film's own lesson builds on it.
+    pub(crate) introduction: Option<&'static str>,
     beats: &'static [Beat],
 }
 
@@ -29,6 +31,7 @@ pub(crate) static FILMS: [Film; 3] = [
     Film {
         lesson: FIRST_LESSON,
         label: Text::new("Lock expiry", "锁过期"),
+        introduction: None,
         beats: &[
             beat(0, 2_200, "One order, two workers, one lock.", "一笔订单，两个 worker，一把锁。"),
             beat(4, 1_500, "worker-a has the lock.", "worker-a 拿到了锁。"),
@@ -43,6 +46,7 @@ pub(crate) static FILMS: [Film; 3] = [
     Film {
         lesson: "double-spend",
         label: Text::new("Double spend", "双花"),
+        introduction: None,
         beats: &[
             beat(0, 2_200, "100.00, and two payments at once.", "余额 100.00，两笔付款同时到。"),
             beat(2, 2_400, "app-a checks: enough for 80.00.", "app-a 一查：够付 80.00。"),
@@ -54,6 +58,7 @@ pub(crate) static FILMS: [Film; 3] = [
     Film {
         lesson: "in-doubt-for-ever",
         label: Text::new("Two-phase commit", "两阶段提交"),
+        introduction: Some("how-two-phase-commit-works"),
         beats: &[
             beat(0, 2_200, "One transfer, two banks.", "一笔转账，两家银行。"),
             beat(2, 3_300, "Both must commit, or neither.", "要么都提交，要么都不提交。"),

@@ -448,7 +448,9 @@ impl Player {
     pub(crate) fn play_to_screen(&mut self, cx: &mut PageCx, may_play: bool) {
         let may_play = may_play && !cx.window.reduces_motion;
         let plays = self.run_mut(cx).teach(|lesson_state| {
-            let is_hidden = lesson_state.is_at_ending() || !lesson_state.maps().is_empty();
+            let is_hidden = lesson_state.is_cured_at_end()
+                || lesson_state.is_at_figure()
+                || !lesson_state.maps().is_empty();
             let plays = may_play && !is_hidden && lesson_state.position() < lesson_state.target();
             if !plays {
                 lesson_state.arrive();

@@ -43,7 +43,15 @@ impl LessonState {
 
     /// Tells whether the timeline takes the stage's place.
     pub fn calls_timeline(&self) -> bool {
-        self.show() == Show::Timeline
+        self.show() == Show::Timeline || self.is_at_figure()
+    }
+
+    /// Tells whether this is the last screen of a built-in introduction, which shows its last run whole.
+    pub fn is_at_figure(&self) -> bool {
+        self.lesson.is_introduction()
+            && !self.lesson.is_own()
+            && self.ends()
+            && self.own_try.is_none()
     }
 
     /// Tells whether the history's bars take the stage's place. They wait until the part's steps have been played.

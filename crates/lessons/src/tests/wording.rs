@@ -69,6 +69,17 @@ fn code_stands_between_backticks() {
 }
 
 #[test]
+fn a_story_calls_each_machine_as_its_card_does() {
+    let english = ["Alice’s bank", "Bob’s bank", "transfer service", "transfers-b", ", transfers,"];
+    let chinese = ["Alice 的银行", "Bob 的银行", "者 transfers", "服务 transfers"];
+    for lesson in all() {
+        for text in prose(&lesson) {
+            assert!(!english.iter().chain(&chinese).any(|name| text.contains(name)), "{text}");
+        }
+    }
+}
+
+#[test]
 fn no_story_explains_the_screen() {
     let english =
         ["Timeline", "Tools ›", "the stage", " lane", "ledger turns", "bubble", "envelope"];
@@ -153,11 +164,12 @@ fn advice_names_the_trap_of_a_real_system() {
 }
 
 #[test]
-fn the_payments_summary_tells_that_the_job_has_shipped() {
+fn the_payments_statement_tells_that_the_job_has_shipped() {
     let mut lesson_state =
         LessonState::new(find("how-an-online-payment-works").unwrap().clone()).unwrap();
-    lesson_state.turn_to(lesson_state.count());
-    let run = lesson_state.rehearsed(Side::Cure);
+    lesson_state.turn_to(lesson_state.count() - 1);
+    lesson_state.arrive();
+    let run = lesson_state.timeline();
     let has = |verb| run.index().events().iter().any(|(_, event)| event.verb.name == verb);
     assert!(has("ships") && !has("answers"));
     assert!(lesson_state.text(Lang::En).concat().contains("every webhook was lost"));

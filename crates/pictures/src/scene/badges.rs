@@ -10,7 +10,7 @@ use crate::key_moments::{KeyKind, KeyMoment};
 /// The width reserved for a key moment's number.
 const DISC: f64 = 21.0;
 /// The vertical centres of the row of numbers, and of a second row for titles that do not fit into the first.
-const ROWS: [f64; 2] = [12.0, 30.0];
+pub(super) const ROWS: [f64; 2] = [12.0, 30.0];
 
 /// A key moment's number and title.
 #[derive(Clone, Debug, PartialEq)]

@@ -160,7 +160,7 @@ impl Frame {
             names.iter().map(|name| labels::width(name, Face::Strong)).fold(56.0, f64::max);
         let (gutter, reserve) = match is_narrow {
             _ if is_strip => (0.0, MARGIN),
-            true => (longest.min(84.0).ceil() + 13.0, 40.0),
+            true => (longest.min(92.0).ceil() + 13.0, 40.0),
             false => (longest.clamp(68.0, 140.0).ceil() + 18.0, RESERVE),
         };
         let axis = (top + lane * count + shelf).round();

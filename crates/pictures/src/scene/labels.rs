@@ -106,7 +106,7 @@ pub fn shorten(text: &str, face: Face, room: f64) -> Option<String> {
 /// The width of a column of [`Placer`].
 const BUCKET: f64 = 128.0;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Placer {
     /// Occupied areas, by the columns that they touch.
     columns: Vec<Vec<Rect>>,

@@ -1,5 +1,5 @@
 //! Places the texts among the lanes: faults and damage, then states, requests, and replies. A text without a free place
-//! is left out.
+//! is left out. In a short run each message has its own label; in a long one, messages that say the same share one.
 
 use faultline_kernel::sorted;
 
@@ -17,17 +17,12 @@ const LONG_LABEL: usize = 12;
 /// The number of arrows above which they are neither curved nor labelled, for lack of room.
 pub(super) const MOST_LABELLED: usize = 300;
 
-/// The number of arrows up to which [`Lettering::Complete`] applies.
-const MOST_COMPLETE: usize = 24;
-/// The number of labels that a brief scene aims at, and the number of its arrows that get a label in any case.
-const BRIEF_LABELS: usize = 11;
-const BRIEF_ARROWS: usize = 3;
+/// The most messages of a short run.
+pub(super) const FEW_MESSAGES: usize = 24;
 
 /// How much of a scene is labelled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lettering {
-    /// Only what matters, until the user zooms. This is for a timeline beside the stage.
-    Brief,
     /// Whatever has a free place.
     Usual,
     /// Every arrow, over lines if necessary, because the user chooses among them.
@@ -56,8 +51,9 @@ pub(super) struct Items {
     pub(super) marks: Vec<Mark>,
 }
 
+/// Labels the `items`, and returns the space that is left.
 #[inline(never)]
-pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
+pub(super) fn label<'a>(plan: &'a Plan<'a>, items: &mut Items, badges: &[KeyBadge]) -> Space<'a> {
     let (mut space, mut covers) = Space::among(plan, items);
     for title in badges.iter().filter_map(|badge| badge.label.as_ref()) {
         space.texts.take(title.room.grown(1.0));
@@ -69,17 +65,23 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
         covers.push(block.area);
     }
     label_bars(&mut space, bars, &mut covers);
-    if plan.is_brief() {
-        label_marks(&mut space, marks, true);
-        let others = (blocks.iter().map(|block| &block.label))
-            .chain(bars.iter().map(|bar| &bar.label))
-            .chain(marks.iter().map(|mark| &mark.label))
-            .chain(badges.iter().map(|badge| &badge.label));
-        let most = BRIEF_LABELS.saturating_sub(others.flatten().count()).max(BRIEF_ARROWS);
-        if let Some(flight) = flights.iter_mut().find(|flight| flight.is_drawn) {
-            flight.label = space.along(&flight.route, &flight.short, false);
+    if plan.is_short() {
+        // One row of labels between two lanes is calmer, but two rows may have room for more.
+        let free = space.texts.clone();
+        let mut missing = |has_two_rows| {
+            (space.texts, space.has_two_rows) = (free.clone(), has_two_rows);
+            label_each_message(&mut space, arrows, flights)
+        };
+        let in_one_row = missing(false);
+        if in_one_row > 0 && missing(true) >= in_one_row {
+            missing(false);
         }
-        label_first_arrows(&mut space, arrows, most);
+        // Right after a message's label, a step's label would read as the rest of a sentence.
+        for label in arrows.iter().filter_map(|arrow| arrow.label.as_ref()) {
+            space.texts.take(Rect { w: label.room.w + 28.0, ..label.room });
+        }
+        label_marks(&mut space, marks, true);
+        label_marks(&mut space, marks, false);
     } else if arrows.len() <= MOST_LABELLED {
         label_arrows(&mut space, arrows, Rank::Key..=Rank::InFocus);
         label_marks(&mut space, marks, true);
@@ -100,7 +102,7 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
         label_arrows(&mut space, arrows, Rank::News..=Rank::Background);
         label_marks(&mut space, marks, false);
     }
-    if plan.lettering == Lettering::Complete && arrows.len() <= MOST_COMPLETE {
+    if plan.lettering == Lettering::Complete && arrows.len() <= FEW_MESSAGES {
         label_other_arrows(&mut space, arrows);
     }
     // A contradiction or a record that has just begun is too short for its text.
@@ -115,14 +117,14 @@ pub(super) fn label(plan: &Plan<'_>, items: &mut Items, badges: &[KeyBadge]) {
             bar.label = space.beside((bar.x + bar.w, bar.y + bar.h / 2.0), &bar.texts);
         }
     }
-    for tick in timers
-        .iter_mut()
-        .filter(|tick| plan.frame.lane >= CLOSE && plan.frame.has(tick.node) && !plan.is_brief())
+    for tick in
+        timers.iter_mut().filter(|tick| plan.frame.lane >= CLOSE && plan.frame.has(tick.node))
     {
         tick.label = space
             .beside(tick.at, std::slice::from_ref(&tick.title))
             .filter(|label| label.room.x > plan.track.end());
     }
+    space
 }
 
 /// Labels faults, damage and money. Adds the faults' blocks to `covers`, the areas that bars' labels must avoid.
@@ -218,19 +220,41 @@ fn label_other_arrows(space: &mut Space<'_>, arrows: &mut [Arrow]) {
     }
 }
 
-/// Labels at most `most` arrows that say something new: requests before replies, and each by rank.
-fn label_first_arrows(space: &mut Space<'_>, arrows: &mut [Arrow], most: usize) {
-    let mut order: Vec<_> = (0..arrows.len().min(MOST_LABELLED)).collect();
-    sorted::sort_by_key(&mut order, |nth| (arrows[*nth].is_reply, arrows[*nth].rank));
-    let mut said: Vec<String> = Vec::new();
-    for nth in order {
-        let arrow = &mut arrows[nth];
-        let text = request_name(arrow).unwrap_or(&arrow.short).to_owned();
-        if said.len() < most && !said.contains(&text) && !arrow.is_tagged && !arrow.is_idle {
-            arrow.label = space.along(&arrow.route, &text, true);
-            said.extend(arrow.label.is_some().then_some(text));
+/// Labels every message that no fault's tag names. All try a clear place before any covers a line or is shortened.
+/// Returns the number of messages that are left without a label.
+fn label_each_message(
+    space: &mut Space<'_>,
+    arrows: &mut [Arrow],
+    flights: &mut [Flight],
+) -> usize {
+    let mut messages = Vec::new();
+    for arrow in arrows.iter_mut().filter(|arrow| !arrow.is_tagged) {
+        let texts = [Some(&*arrow.short), request_name(arrow)];
+        messages.push((
+            arrow.route,
+            Vec::from_iter(texts.into_iter().flatten().map(String::from)),
+            &mut arrow.label,
+        ));
+    }
+    for flight in flights.iter_mut().filter(|flight| flight.is_drawn).take(FEW_MESSAGES) {
+        messages.push((flight.route, vec![flight.short.clone()], &mut flight.label));
+    }
+    // An arrow that passes several lanes has more places to choose from, so it waits.
+    let (mut order, lane) = (Vec::from_iter(0..messages.len()), space.plan.frame.lane);
+    sorted::sort_by_key(&mut order, |nth| {
+        let route = &messages[*nth].0;
+        ((route.end.1 - route.start.1).abs() / lane).round() as usize
+    });
+    for insists in [false, true] {
+        for nth in &order {
+            let (route, texts, label) = &mut messages[*nth];
+            if label.is_none() || !insists {
+                let texts = if insists { &texts[..] } else { &texts[..1] };
+                **label = texts.iter().find_map(|text| space.along(route, text, insists));
+            }
         }
     }
+    messages.iter().filter(|(.., label)| label.is_none()).count()
 }
 
 /// Labels the decisions if `only_decisions`.

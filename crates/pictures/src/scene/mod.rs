@@ -23,6 +23,7 @@ mod lapsed;
 mod lettering;
 mod marks;
 mod order;
+mod phases;
 mod plan;
 mod postings;
 mod repeats;
@@ -52,6 +53,7 @@ pub use lanes::{Band, Lane};
 pub use lapsed::lapsed_messages;
 pub use lettering::{Lettering, Rank};
 pub use marks::{Mark, MarkKind};
+pub use phases::Phase;
 pub use route::{Point, Route};
 pub use scale::Scale;
 pub use story::Focus;
@@ -60,6 +62,7 @@ pub use track::{Zoom, clock};
 
 use faultline_engine::Timeline;
 use faultline_engine::words::Text;
+use faultline_engine::words::narrate::shown_names;
 use faultline_engine::words::text::fill;
 use faultline_kernel::{NodeId, Span};
 use faultline_protocols::simulation::Simulation;
@@ -122,6 +125,7 @@ pub struct Scene {
     pub summary: String,
     pub blocks: Vec<LaneBlock>,
     pub badges: Vec<KeyBadge>,
+    pub phases: Vec<Phase>,
     /// Whether the scene is the figure of an explanation, which shows only the causes.
     pub is_figure: bool,
     /// The long waits, if the scene is the figure of an explanation.
@@ -206,7 +210,8 @@ impl Scene {
             } else {
                 order::by_traffic(timeline, lanes, sight.folded.clone())
             };
-            frame = Frame::of(&sight.viewport, timeline, &rows, &timeline.world().names());
+            let names = shown_names(sight.viewport.lang, timeline.world());
+            frame = Frame::of(&sight.viewport, timeline, &rows, &names);
         }
         Scene::framed(timeline, sight, frame)
     }
@@ -215,6 +220,7 @@ impl Scene {
     #[inline(never)]
     pub fn compared(earlier: &Timeline, timeline: &Timeline, sight: &Sight) -> [Scene; 2] {
         let names = [earlier, timeline].map(|run| run.world().names());
+        let shown = [earlier, timeline].map(|run| shown_names(sight.viewport.lang, run.world()));
         let order = order::shared_lanes(timeline, earlier);
         let frame = |run: &Timeline| {
             let own_names = run.world().names();
@@ -228,7 +234,7 @@ impl Scene {
                     .any(|own| names[1].get(own.index()) == run.world().names().get(node.index()))
             };
             let folded: Vec<_> = lanes.iter().copied().filter(is_folded).collect();
-            Frame::of(&sight.viewport, run, &order::by_traffic(run, lanes, folded), &names.concat())
+            Frame::of(&sight.viewport, run, &order::by_traffic(run, lanes, folded), &shown.concat())
         };
         let length = frame(timeline).length();
         let scale = Scale::up_to(&[(earlier, earlier.len()), (timeline, sight.last_step)], length);
@@ -267,6 +273,16 @@ impl Scene {
     /// Returns the fractional step at an x coordinate of the drawing.
     pub fn step_at(&self, x: f64) -> f64 {
         self.track.step_at(x - self.shift)
+    }
+
+    /// Tells whether the user needs zoom and folding: the run is too long for its width, or they are in use.
+    pub fn is_crowded(&self) -> bool {
+        /// The least width for each message, in pixels.
+        const ROOMY: f64 = 20.0;
+        self.track.messages as f64 * ROOMY > self.frame.length()
+            || self.track.shares != (0.0, 1.0)
+            || self.frame.lanes().any(|node| self.frame.is_folded(node))
+            || self.breaks.iter().any(|fold| fold.hidden > 0)
     }
 
     /// Lays out the label of a message whose arrow has none, in the drawing's coordinates.
@@ -318,14 +334,17 @@ impl Scene {
 
     fn planned(mut plan: Plan<'_>) -> Scene {
         let mut items = items(&mut plan);
-        let badges = badges::badges(&plan, &items);
-        let mut flags = axis::flags(&plan, &badges);
+        let begun = phases::begun(&plan);
+        let badges =
+            if phases::suffice(&plan, &begun) { Vec::new() } else { badges::badges(&plan, &items) };
+        let (mut flags, mut phases) = (axis::flags(&plan, &badges), Vec::new());
         if plan.frame.is_strip {
             strip::label(&plan, &mut flags, &mut items.marks);
         } else {
-            lettering::label(&plan, &mut items, &badges);
+            let mut space = lettering::label(&plan, &mut items, &badges);
+            phases = phases::label(&mut space, &begun);
         }
-        Scene::assembled(plan, items, badges, flags)
+        Scene { phases, ..Scene::assembled(plan, items, badges, flags) }
     }
 
     fn assembled(plan: Plan<'_>, items: Items, badges: Vec<KeyBadge>, flags: Vec<Flag>) -> Scene {
@@ -352,6 +371,7 @@ impl Scene {
             breaks: shared(breaks),
             blocks,
             badges,
+            phases: Vec::new(),
             is_figure,
             waits: Vec::new(),
             frame: plan.frame,
@@ -362,7 +382,7 @@ impl Scene {
 
 fn every_lane(timeline: &Timeline, viewport: &Viewport) -> Frame {
     let lanes: Vec<_> = timeline.world().world().node_ids().collect();
-    Frame::of(viewport, timeline, &Rows::even(lanes), &timeline.world().names())
+    Frame::of(viewport, timeline, &Rows::even(lanes), &shown_names(viewport.lang, timeline.world()))
 }
 
 /// Lays out what lies among the lanes: bars and blocks, then the lines that end at them. Texts get the room that is left.

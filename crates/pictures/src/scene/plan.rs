@@ -11,6 +11,7 @@ use faultline_protocols::wording::Phrase;
 
 use super::causes::Causes;
 use super::labels::Rect;
+use super::lettering::FEW_MESSAGES;
 use super::track::seconds;
 use super::{
     Ahead, Focus, Frame, GREY, Lettering, Rank, Sight, Track, claims, clock, duration, palette,
@@ -62,10 +63,7 @@ impl<'a> Plan<'a> {
             position,
             lang: sight.viewport.lang,
             frame,
-            lettering: match sight.lettering {
-                Lettering::Brief if track.is_zoomed => Lettering::Usual,
-                lettering => lettering,
-            },
+            lettering: sight.lettering,
             ahead: Ahead { start: track.end() + frame.nearest(), width: frame.future() },
             track,
             key_moments: if frame.is_strip || sight.is_bare {
@@ -75,7 +73,7 @@ impl<'a> Plan<'a> {
             },
             covered: Vec::new(),
             machines: world.machines(),
-            names: world.names(),
+            names: narrate::shown_names(sight.viewport.lang, timeline.world()),
             is_served: claims::is_served(timeline.index()),
             is_bare: sight.is_bare,
             has_pins: sight.has_pins,
@@ -87,8 +85,9 @@ impl<'a> Plan<'a> {
         }
     }
 
-    pub(super) fn is_brief(&self) -> bool {
-        self.lettering == Lettering::Brief
+    /// Tells whether the run is drawn as a textbook's figure, with a label on each arrow.
+    pub(super) fn is_short(&self) -> bool {
+        self.track.messages <= FEW_MESSAGES && !self.is_bare && self.causes.is_none()
     }
 
     pub(super) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {

@@ -16,6 +16,8 @@ pub(super) struct Space<'a> {
     /// The areas of bars, blocks and drag handles, which only their own texts and tags may cover.
     pub(super) shapes: Placer,
     pub(super) routes: Vec<Route>,
+    /// Whether the labels of arrows stand in two rows between two lanes, rather than in the middle.
+    pub(super) has_two_rows: bool,
 }
 
 impl<'a> Space<'a> {
@@ -24,7 +26,13 @@ impl<'a> Space<'a> {
         let Items { arrows, flights, timers, marks, .. } = items;
         let under_way = flights.iter().filter(|flight| flight.is_drawn).map(|flight| flight.route);
         let routes = arrows.iter().map(|arrow| arrow.route).chain(under_way).collect();
-        let mut space = Space { plan, texts: Placer::default(), shapes: Placer::default(), routes };
+        let mut space = Space {
+            plan,
+            texts: Placer::default(),
+            shapes: Placer::default(),
+            routes,
+            has_two_rows: false,
+        };
         plan.covered.iter().for_each(|area| space.shapes.take(*area));
         let signs =
             marks.iter().filter(|mark| mark.has_sign).map(|mark| Rect::around(mark.at, 15.0, 15.0));
@@ -33,6 +41,12 @@ impl<'a> Space<'a> {
         let grips =
             flights.iter().map(|flight| flight.end).chain(timers.iter().map(|timer| timer.at));
         grips.for_each(|at| space.shapes.take(Rect::around(at, 16.0, 16.0)));
+        if plan.is_short() {
+            // A run opens with its first message under way, and that has a handle too.
+            let handle = arrows.first().map(|first| Rect::around(first.route.handle(), 14.0, 14.0));
+            let tips = arrows.iter().map(|arrow| Rect::around(arrow.route.end, 4.0, 0.1));
+            tips.chain(handle).for_each(|area| space.shapes.take(area));
+        }
         (space, signs)
     }
 
@@ -115,7 +129,8 @@ impl<'a> Space<'a> {
         others.remove(others.iter().position(|other| *other == route)?);
         let (from, to) = (route.start.1, route.end.1);
         let mut points = Vec::new();
-        for off in [0.0, -0.11, 0.11, -0.22, 0.22, -0.33, 0.33, 0.5] {
+        let row = if self.has_two_rows { (LINE / 2.0 - 0.4) / frame.lane } else { 0.0 };
+        for off in [-row, row, -0.11, 0.11, -0.22, 0.22, -0.33, 0.33, 0.5] {
             let heights = frame.gaps(from, to).map(|y| y + off * frame.lane);
             points.extend(
                 heights
@@ -129,9 +144,11 @@ impl<'a> Space<'a> {
             .iter()
             .map(|at| Rect::around(*at, w, LINE - 2.0))
             .filter(|room| self.is_free(room));
+        // Beside a flat line, a label touches it only with a corner. That is clear enough among few lines.
+        let flattest = if self.plan.is_short() { 1.75 * LINE } else { 0.75 * LINE };
         let aside = points.iter().flat_map(|&(x, y)| {
             let lean = (route.x_at(y + LINE / 2.0) - route.x_at(y - LINE / 2.0)).abs() / 2.0;
-            let sides = [-1.0, 1.0].into_iter().take(if lean < 0.75 * LINE { 2 } else { 0 });
+            let sides = [-1.0, 1.0].into_iter().take(if lean < flattest { 2 } else { 0 });
             sides.map(move |side| Rect::around((x + side * (w / 2.0 + lean), y), w, LINE - 2.0))
         });
         // A label between two lines would be ambiguous.
@@ -140,8 +157,22 @@ impl<'a> Space<'a> {
                 && route.touches(&room.grown(4.0))
                 && crossings(&Rect::around(room.centre(), w + 20.0, LINE)) == 0
         });
-        let room = aside
-            .next()
+        let lead = |room: &Rect| {
+            let nearest = others
+                .iter()
+                .map(|other| other.distance_from(room.centre()))
+                .fold(f64::MAX, f64::min);
+            nearest - route.distance_from(room.centre())
+        };
+        let beside = if self.plan.is_short() {
+            // Among many labels, the label must be clearly nearer to its own line than to any other.
+            [LINE, LINE / 2.0]
+                .into_iter()
+                .find_map(|least| aside.clone().find(|room| room.x >= 0.0 && lead(room) > least))
+        } else {
+            aside.next()
+        };
+        let room = beside
             .or_else(|| on.min_by_key(crossings).filter(|room| insists || crossings(room) == 0))?;
         Some(self.texts.write(text, room))
     }

@@ -177,6 +177,11 @@ impl<'a> Story<'a> {
         self.steps.len() > 64
     }
 
+    /// Counts the messages that end in the steps.
+    pub(super) fn messages(&self) -> usize {
+        self.steps.iter().filter(|step| self.index.arrival(**step).is_some()).count()
+    }
+
     /// Spreads the steps, and the end of the run, over at most `length` pixels.
     pub(super) fn places(&self, focus: &Focus, length: f64) -> Vec<(usize, f64)> {
         let unit = |places: &[(usize, f64)]| (length / places[places.len() - 1].1).min(WIDEST);
@@ -242,7 +247,7 @@ impl<'a> Story<'a> {
 
 /// The width of a message at which most labels fit, in pixels. More than `WIDEST` is of no use.
 const ROOMY: f64 = 56.0;
-const WIDEST: f64 = 100.0;
+const WIDEST: f64 = 140.0;
 /// Pixels for the text of a block.
 const BLOCK: f64 = 140.0;
 /// Pixels between two key moments.

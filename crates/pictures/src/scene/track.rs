@@ -59,6 +59,8 @@ pub struct Track {
     pub(super) is_zoomed: bool,
     /// Whether routine steps are drawn faintly.
     pub(super) is_dense: bool,
+    /// The number of messages that the whole run draws, however many of them are in sight.
+    pub(super) messages: usize,
 }
 
 impl Track {
@@ -79,7 +81,7 @@ impl Track {
         zoom: Zoom,
         length: f64,
     ) -> Track {
-        let last = places[places.len() - 1].0 as f64;
+        let (last, messages) = (places[places.len() - 1].0 as f64, story.messages());
         let (from, to) = match zoom {
             Zoom::Shares(from, to) => (from, to),
             Zoom::Steps(from, to) if to - from < last => {
@@ -108,6 +110,7 @@ impl Track {
         let Story { steps: drawn, repeats, .. } = story;
         Track {
             is_whole: first == 0,
+            messages,
             first_visible: first,
             places,
             drawn,
@@ -133,6 +136,7 @@ impl Track {
             shares: (0.0, 1.0),
             is_zoomed: false,
             is_dense: false,
+            messages: 0,
         }
     }
 

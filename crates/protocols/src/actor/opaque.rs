@@ -6,6 +6,7 @@ use std::fmt::{self, Debug};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
+use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, Jump, Rate, Shared, Span};
 
 use super::Data;
@@ -188,6 +189,10 @@ impl<T: ?Sized + Worded> Worded for Opaque<T> {
 
     fn short(&self) -> Phrase {
         self.0.short()
+    }
+
+    fn phase(&self) -> Option<Text> {
+        self.0.phase()
     }
 
     fn as_vote(&self) -> Option<bool> {

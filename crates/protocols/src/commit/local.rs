@@ -96,6 +96,11 @@ impl Worded for Request {
             Request::Booked(_, false) => phrase!("refused", "已拒绝"),
         }
     }
+
+    fn phase(&self) -> Option<Text> {
+        matches!(self, Request::Book(Key { undo: true, .. }, _))
+            .then_some(Text::new("Compensation", "补偿"))
+    }
 }
 
 pub(crate) const BOOKING: Text = Text::new("booking {}", "记账 {}");

@@ -56,6 +56,8 @@ pub struct Sent {
     pub text: String,
     /// See [`Worded::short`].
     pub short: Phrase,
+    /// See [`Worded::phase`].
+    pub phase: Option<Text>,
     /// See [`MessageWords`].
     pub means: Option<Phrase>,
 }
@@ -170,6 +172,7 @@ pub(super) fn record(world: &World, step: &Step, outcome: Outcome<System>) -> St
                     latency: sent.latency,
                     text: wire,
                     short: world.protocol().short(&sent.message, world.node(sent.at.to)),
+                    phase: sent.message.phase(),
                     means,
                 }
             })

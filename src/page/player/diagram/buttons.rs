@@ -1,4 +1,5 @@
 //! The buttons in the timeline's corners, for key moments and zoom, and the keys that zoom and pan.
+//! The keys always work, but the buttons appear only when the timeline is crowded.
 
 use std::rc::Rc;
 
@@ -26,6 +27,7 @@ const ZOOM: f64 = 1.6;
 pub(super) struct TimelineButtonsProps {
     pub(super) gestures: Rc<Gestures>,
     pub(super) is_whole: bool,
+    pub(super) is_needed: bool,
     /// Whether the buttons need their own row because the corners are too small. `None` hides the buttons.
     pub(super) is_narrow: Option<bool>,
 }
@@ -54,7 +56,9 @@ pub(super) fn TimelineButtons(props: &TimelineButtonsProps) -> Html {
         });
         move || drop(listener)
     });
-    let Some(is_narrow) = props.is_narrow else { return Html::default() };
+    let (Some(is_narrow), true) = (props.is_narrow, props.is_needed) else {
+        return Html::default();
+    };
     let presses = |key: &'static str| {
         let gestures = Rc::clone(&props.gestures);
         Callback::from(move |_| press(&gestures, key))

@@ -82,6 +82,13 @@ impl FigureProps {
             each(lanes, |lane| {
                 path("diagram-lane", way((-8.0, lane.line), (frame.width, lane.line)))
             }),
+            each(&scene.phases, |phase| {
+                let (from, to, y) = (phase.from + 3.0, phase.to - 3.0, phase.label.room.centre().1);
+                path(
+                    "diagram-phase",
+                    way((from, y + 5.0), (from, y)) + &way((from, y), (to, y)) + "v5",
+                )
+            }),
             each(&scene.badges, |badge| self.badge_line(badge)),
             if scene.is_figure { self.measures() } else { Html::default() },
             each(&scene.bars, |one| bar(one)),
@@ -155,6 +162,7 @@ impl FigureProps {
                 0.0,
             ),
             if scene.is_figure { self.flags() } else { Html::default() },
+            each(&scene.phases, |phase| plate("diagram-phase-name", &Some(phase.label.clone()))),
             each(&scene.badges, |badge| {
                 let drawn = html! {
                     <>

@@ -6,7 +6,7 @@ use faultline_engine::catalog::Setup;
 use faultline_engine::{BranchId, Timeline};
 use faultline_kernel::NodeId;
 use faultline_pictures::key_moments::first_difference;
-use faultline_pictures::scene::{Focus, Frame, Lettering, Scene, Sight, Viewport, Zoom};
+use faultline_pictures::scene::{Focus, Frame, Scene, Sight, Viewport, Zoom};
 use yew::Html;
 
 use super::comparison::RunComparison;
@@ -97,7 +97,6 @@ impl TimelineLayout {
         let mut sight = Sight {
             focus: focus(props),
             zoom: self.zoom,
-            lettering: if props.is_brief { Lettering::Brief } else { Lettering::Usual },
             folded: self.folded.clone(),
             numbered: props.explained.as_ref().map(|explained| Rc::clone(&explained.explanation)),
             ..Sight::up_to(last_drawn, viewport)

@@ -58,9 +58,6 @@ pub(crate) struct TimelineProps {
     pub(crate) is_live: bool,
     #[prop_or_default]
     pub(crate) is_playing: bool,
-    /// Whether the stage is in sight too, so that the timeline labels only what matters.
-    #[prop_or_default]
-    pub(crate) is_brief: bool,
     /// Whether the end of a fault can be dragged.
     #[prop_or_default]
     pub(crate) has_fault_ends: bool,
@@ -153,7 +150,7 @@ pub(crate) fn TimelineView(props: &TimelineProps) -> Html {
                 }) }
             </div>
             { menu(props, &gestures) }
-            <TimelineButtons gestures={Rc::clone(&gestures)} is_whole={laid.is_whole}
+            <TimelineButtons gestures={Rc::clone(&gestures)} is_whole={laid.is_whole} is_needed={scene.is_crowded()}
                 is_narrow={(props.is_live && !scene.frame.is_strip).then(|| scene.frame.is_narrow())} />
         </>
     }

@@ -111,6 +111,7 @@ pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Dragge
         });
         text(if is_covered { "diagram-covered" } else { "diagram-time" }, label)
     };
+    let can_fold = props.is_live && !scene.is_figure && scene.is_crowded();
     let chosen =
         scene.arrows.iter().find(|arrow| props.selected == Some(Selection::Step(arrow.step)));
     html! {
@@ -123,7 +124,7 @@ pub(super) fn controls(scene: &Scene, props: &TimelineProps, pull: Option<Dragge
             </g>
             <g class="diagram-now" data-press={TimelineTarget::Step(step).code()} role="button" tabindex="0"><title>{ spoken }</title>{ knob }</g>
             { slider }
-            <g>{ lanes(scene).map(|lane| head(lane, frame, props)).collect::<Html>() }</g>
+            <g>{ lanes(scene).map(|lane| head(lane, frame, props, can_fold)).collect::<Html>() }</g>
         </>
     }
 }
@@ -135,7 +136,7 @@ pub(super) fn pointed_label(scene: &Scene, number: u32) -> Option<Html> {
 }
 
 /// Draws a lane's name, which opens the node's menu, and the button that folds the lane.
-fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
+fn head(lane: &Lane, frame: &Frame, props: &TimelineProps, can_fold: bool) -> Html {
     let (node, is_open) = (lane.node, frame.has(lane.node));
     let state = match props.run.look().world().health(node) {
         Some(Health::Paused) => PAUSED.say(props.lang),
@@ -168,7 +169,7 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps) -> Html {
     html! {
         <g key={node.0}>
             { if is_open { TimelineTarget::Name(node).button(class, &spoken, head) } else { name(lane, frame) } }
-            if props.is_live && props.explained.as_ref().is_none_or(|explained| explained.shows_all) {
+            if can_fold {
                 { TimelineTarget::Hinge(node).button(classes!("diagram-hinge"), &fill(if is_open { FOLD } else { UNFOLD }.say(props.lang), &[&lane.name]), hinge) }
             }
         </g>
@@ -191,7 +192,7 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
         } else {
             arrow.name.clone()
         };
-        (arrow.number, arrow.route.at(0.8), arrow.colour, name)
+        (arrow.number, arrow.route.handle(), arrow.colour, name)
     });
     let open = scene.flights.iter().filter(|flight| {
         flight.is_drawn && flight.sent <= run.position() && run.position() <= scene.position

@@ -13,7 +13,6 @@ use crate::page::player::diagram::{DIAGRAM, ExplainedSteps, TimelineView};
 use crate::page::player::drag::held::HeldFault;
 use crate::page::player::drag::view::DragView;
 use crate::page::player::drag::view::goal::goal_lanes;
-use crate::page::player::panel::Coverage;
 use crate::page::player::stage::StageView;
 
 /// The height that the story takes from the stage when player.css puts it below, in addition to a
@@ -68,23 +67,12 @@ pub(crate) fn timeline_place(
                 { goal_lanes(player, cx) }
             } else if size.0 > 0 {
                 <TimelineView run={player.run(cx).clone()} {size} fit={player.shows_whole_run()} lang={cx.lang()} is_live=true
-                    is_brief={player.shows_brief_timeline(cx)} has_fault_ends={player.has_tray(cx) && player.run(cx).is_free()}
+                    has_fault_ends={player.has_tray(cx) && player.run(cx).is_free()}
                     is_playing={player.is_playing()} {comparison} {explained}
                     selected={player.selection().cloned()} />
             }
             if player.has_tray(cx) { <DragView held={player.panel::<HeldFault>()} /> }
         </div>
-    }
-}
-
-impl Player {
-    /// Tells whether the timeline stands beside the stage. In a lesson it does only if the user has chosen that.
-    fn shows_brief_timeline(&self, cx: &PageCx) -> bool {
-        let is_default = cx.preferences.view().is_none()
-            && self.run(cx).lesson_state().is_none()
-            && self.run(cx).script().is_none();
-        (is_default || cx.preferences.view() == Some(View::Both))
-            && self.cover() < Coverage::Picture
     }
 }
 

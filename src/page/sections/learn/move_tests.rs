@@ -213,9 +213,9 @@ fn an_election_without_a_deposit_is_judged_by_who_leads() {
     assert_eq!(report.story, "Result: 2 of 3 replicas up, and replica-a leads.");
     assert!(learner.0.run().look().now() > before);
 
-    let ending = Learner::at("how-raft-works/summary", true);
-    let outcomes = ending.0.run().lesson_state().unwrap().before_and_after(Lang::En).unwrap();
-    assert_eq!(outcomes[1].headline, "Deposit 1 credited; Deposit 2 credited");
+    let cut = Learner::at("how-raft-works/same-cut", true);
+    let books = cut.0.run().look().world().books();
+    assert!(books.payments.len() == 2 && books.payments.iter().all(|deposit| deposit.times() == 1));
 }
 
 #[test]

@@ -323,20 +323,12 @@ fn four_lessons_show_a_window_that_their_fix_closes() {
 }
 
 #[test]
-fn every_ending_compares_two_runs_under_the_same_faults() {
+fn every_introduction_ends_on_its_figure_and_compares_no_runs() {
     for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.is_introduction())) {
         let mut lesson_state = lesson_state(lesson.id);
         lesson_state.turn_to(lesson_state.count());
-        let [before, after] = [Side::Mistake, Side::Cure].map(|side| {
-            let run = lesson_state.rehearsed(side);
-            let faults = run.rules().iter().filter(|rule| !rule.instruction.is_harmless());
-            faults
-                .map(|rule| {
-                    faultline_engine::script::Vocabulary::of(run.setup()).say(&rule.instruction)
-                })
-                .collect::<Vec<_>>()
-        });
-        assert!(before == after || !lesson_state.is_at_ending(), "{}", lesson.id);
+        assert!(lesson_state.is_at_figure(), "{}", lesson.id);
+        assert!(lesson_state.before_and_after(Lang::En).is_none(), "{}", lesson.id);
     }
 }
 
@@ -365,6 +357,29 @@ fn a_winner_skips_the_part_that_only_repeats_the_win() {
     assert_eq!((verdict_on(&mut winner, "5 worker-a"), winner.at), (Some(WON), 1));
     winner.resume_after_win();
     assert_eq!(winner.at, 3);
+}
+
+#[test]
+fn a_winner_is_not_asked_for_the_same_fault_again() {
+    for id in ["did-the-charge-go-through", "answer-or-be-right", "in-doubt-for-ever"] {
+        let mut lesson_state = at_goal(id);
+        lesson_state.open_screen(None);
+        lesson_state.arrive();
+        assert!(lesson_state.your_turn(Lang::En).is_some(), "{id} asks whoever has not won");
+        let faults_end = lesson_state.after_faults();
+
+        lesson_state.goal_record.win = Some(lesson_state.goal_texts().unwrap().play());
+        assert_eq!(
+            (lesson_state.your_turn(Lang::En), lesson_state.solution()),
+            (None, None),
+            "{id}"
+        );
+        assert_eq!(
+            lesson_state.after_faults(),
+            faults_end,
+            "{id}: a question still follows the fault"
+        );
+    }
 }
 
 #[test]

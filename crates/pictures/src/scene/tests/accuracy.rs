@@ -225,7 +225,7 @@ fn two_phase_commit_is_labelled_under_the_stage() {
     let script = "run commit/two-phase\nat 0s submit transfer 7\nplay until quiet";
     let timeline = Script::parse(script).unwrap().play().timeline;
     let scene = Scene::of(&timeline, &Viewport { width: 1440.0, height: 240.0, ..PLACES[0] });
-    for (wire, labels) in [("PREPARE", 1), ("YES", 2), ("COMMIT", 1)] {
+    for (wire, labels) in [("PREPARE", 2), ("YES", 2), ("COMMIT", 2), ("ACK", 2)] {
         let labelled =
             scene.arrows.iter().filter(|it| it.text.starts_with(wire) && it.label.is_some());
         assert_eq!(labelled.count(), labels, "{wire}");

@@ -60,16 +60,25 @@ fn retries_leave_most_of_a_blocked_commit_to_its_cause() {
 }
 
 #[test]
-fn zooming_keeps_its_point_and_opens_repeats_and_broadcasts() {
+fn in_a_long_run_a_broadcast_shares_a_label_until_it_is_zoomed() {
+    let run = played(
+        "run commit/two-phase\nset transfers 2\nat 0s submit transfer 7\nat 1s submit transfer 8\nwhen bank-south promises crash transfers 4s",
+    );
+    let labels = |zoom| {
+        let scene = Scene::in_sight(&run, &Sight { zoom, ..sight(&run) });
+        let first = scene.arrows.iter().filter(|arrow| arrow.text.starts_with("PREPARE")).take(2);
+        first.filter(|arrow| arrow.label.is_some()).count()
+    };
+    assert_eq!([Zoom::Whole, Zoom::Shares(0.0, 0.4)].map(labels), [1, 2]);
+}
+
+#[test]
+fn zooming_keeps_its_point_and_opens_repeats() {
     let run = played(BLOCKED);
     let (whole, zoomed) =
         (figure(BLOCKED), |zoom| Scene::in_sight(&run, &Sight { zoom, ..sight(&run) }));
     let near = zoomed(whole.zoomed(2.0, whole.x(2), whole.x(2)));
     assert!((near.x(2) - whole.x(2)).abs() < 0.01);
-    let labels = |scene: &Scene| {
-        legibility::texts(scene).iter().filter(|(text, _)| *text == "PREPARE").count()
-    };
-    assert_eq!([&whole, &near].map(labels), [1, 2]);
     let inside = zoomed(Zoom::Steps(20.0, 40.0));
     assert!((20..40).all(|step| inside.track.has(step) && !whole.track.has(step)));
     assert_eq!(near.zoomed(0.5, 300.0, 300.0), Zoom::Whole);
@@ -127,8 +136,8 @@ fn lanes_have_one_order_however_far_a_run_gets_and_name_the_coordinator() {
     let run = played(BLOCKED);
     for run in [run.until(2), run] {
         let scene = Scene::in_sight(&run, &sight(&run));
-        assert_eq!(lanes(&scene), ["gateway", "bank-north", "transfers", "bank-south"]);
-        assert_eq!(scene.lanes[1].role, "coordinator");
+        assert_eq!(lanes(&scene), ["gateway", "bank-north", "coordinator", "bank-south"]);
+        assert_eq!(scene.lanes[1].role, "", "the name says it already");
     }
 }
 

@@ -21,7 +21,7 @@ const PHONE: (f64, f64) = (390.0, 370.0);
 const LOW: (f64, f64) = (960.0, 240.0);
 
 /// Opens a lesson at the end of a part.
-fn open(id: &str, part: impl Fn(&LessonState) -> usize) -> LessonState {
+pub(super) fn open(id: &str, part: impl Fn(&LessonState) -> usize) -> LessonState {
     let mut lesson = LessonState::new(Arc::clone(faultline_lessons::find(id).unwrap())).unwrap();
     lesson.turn_to(part(&lesson));
     lesson.arrive();
@@ -51,8 +51,9 @@ pub(super) fn texts(scene: &Scene) -> Vec<(&str, Rect)> {
         .chain(scene.badges.iter().map(|badge| &badge.label))
         .chain(scene.ticks.iter().map(|tick| &tick.label))
         .chain(scene.breaks.iter().map(|gap| &gap.label));
+    let labels = labels.flatten().chain(scene.phases.iter().map(|phase| &phase.label));
     let shifted = |label: &Label| Rect { x: label.room.x + scene.shift, ..label.room };
-    let mut texts: Vec<_> = labels.flatten().map(|label| (&*label.text, shifted(label))).collect();
+    let mut texts: Vec<_> = labels.map(|label| (&*label.text, shifted(label))).collect();
     let frame = &scene.frame;
     texts.extend(scene.badges.iter().map(|badge| {
         ("a number", Rect::around((badge.at.0 + scene.shift, badge.at.1), 19.0, 19.0))

@@ -6,5 +6,6 @@ mod figures;
 mod layout;
 mod legibility;
 mod remarks;
+mod short_runs;
 mod states;
 mod wording;

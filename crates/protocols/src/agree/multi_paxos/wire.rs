@@ -1,5 +1,6 @@
 //! What replicas say to each other. In vRA, the first four are p1a, p1b, p2a and p2b.
 
+use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, phrase};
 
 use super::state::{Ballot, Command, Proposal, Proposals, Slot};
@@ -128,6 +129,14 @@ impl Worded for Packet {
             Packet::Decision { slot, .. } => phrase!("{} decided", "{} 已决定", slot),
             Packet::Missing { slot } => phrase!("slot {}?", "槽位 {}？", slot),
             Packet::Forward { request, .. } => request.short(),
+        }
+    }
+
+    fn phase(&self) -> Option<Text> {
+        match self {
+            Packet::Prepare { .. } => Some(Text::new("Phase 1: prepare", "第一阶段：准备")),
+            Packet::Accept { .. } => Some(Text::new("Phase 2: accept", "第二阶段：接受")),
+            _ => None,
         }
     }
 

@@ -98,6 +98,15 @@ impl Worded for Packet {
         }
     }
 
+    fn phase(&self) -> Option<Text> {
+        match self {
+            Packet::Prepare(_) => Some(Text::new("Phase 1: prepare", "第一阶段：准备")),
+            Packet::Accept(_) => Some(Text::new("Phase 2: accept", "第二阶段：接受")),
+            Packet::Chosen(_) => Some(Text::new("Learn", "学习")),
+            _ => None,
+        }
+    }
+
     fn as_vote(&self) -> Option<bool> {
         matches!(self, Packet::Promise(..) | Packet::Accepted(_)).then_some(true)
     }

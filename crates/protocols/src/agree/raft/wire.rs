@@ -202,11 +202,12 @@ impl Worded for Rpc {
             Rpc::PreVoted { .. } | Rpc::Voted { .. } | Rpc::Appended { matches: None, .. } => {
                 phrase!("no", "拒绝")
             }
-            Rpc::AppendEntries(AppendEntries { entry: Some(entry), .. }) => {
-                items::plus(entry.command.label())
-            }
+            // It is sent for the read, even if it also repeats an entry that the follower has not confirmed.
             Rpc::AppendEntries(AppendEntries { read: Some(_), .. }) => {
                 phrase!("do I lead?", "ReadIndex")
+            }
+            Rpc::AppendEntries(AppendEntries { entry: Some(entry), .. }) => {
+                items::plus(entry.command.label())
             }
             Rpc::AppendEntries(_) => items::HEARTBEAT.into(),
             Rpc::InstallSnapshot { .. } => phrase!("snapshot", "快照"),
@@ -215,6 +216,17 @@ impl Worded for Rpc {
             Rpc::TransferLeadership { .. } => phrase!("hand over", "移交领导权"),
             Rpc::AddServer { .. } => phrase!("add replica", "添加副本"),
             Rpc::TimeoutNow { .. } => phrase!("stand now", "立即参选"),
+        }
+    }
+
+    fn phase(&self) -> Option<Text> {
+        match self {
+            Rpc::PreVote { .. } => Some(Text::new("Pre-vote", "预投票")),
+            Rpc::RequestVote { .. } => Some(Text::new("Election", "选举")),
+            Rpc::AppendEntries(AppendEntries { entry: Some(_), .. }) => {
+                Some(Text::new("Log replication", "日志复制"))
+            }
+            _ => None,
         }
     }
 

@@ -30,6 +30,7 @@ pub(crate) mod bank;
 pub(crate) mod manager;
 mod words;
 
+use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, Delivery, phrase};
 
 use super::{ARENA, LAWS, Nodes, Workload};
@@ -143,6 +144,15 @@ impl Worded for Packet {
                 "tells {} that it is cancelled",
                 "告诉 {} Cancel 完成"
             ),
+        }
+    }
+
+    fn phase(&self) -> Option<Text> {
+        match self {
+            Packet::Try(..) => Some(Text::new("Phase 1: Try", "第一阶段：Try")),
+            Packet::Confirm(..) => Some(Text::new("Phase 2: Confirm", "第二阶段：Confirm")),
+            Packet::Cancel(_) => Some(Text::new("Phase 2: Cancel", "第二阶段：Cancel")),
+            _ => None,
         }
     }
 

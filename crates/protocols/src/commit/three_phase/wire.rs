@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, phrase};
 
 use crate::commit::database::{Decision, Transaction};
@@ -41,8 +42,8 @@ impl Worded for Packet {
             Packet::CanCommit(txn, amount) => {
                 MessageWords::new(format!("CAN-COMMIT {txn} {amount}"), ASK_FOR_VOTE)
             }
-            Packet::Vote(txn, true) => says!("YES {txn}", "votes yes to {}", "向 {} 投赞成票"),
-            Packet::Vote(txn, false) => says!("NO {txn}", "votes no to {}", "向 {} 投反对票"),
+            Packet::Vote(txn, true) => says!("YES {txn}", "sends YES to {}", "向 {} 发送 YES"),
+            Packet::Vote(txn, false) => says!("NO {txn}", "sends NO to {}", "向 {} 发送 NO"),
             Packet::PreCommit(txn) => says!(
                 "PRE-COMMIT {txn}",
                 "tells {} that all have promised",
@@ -74,9 +75,22 @@ impl Worded for Packet {
             Packet::Acknowledge(_) => "ACK".into(),
             Packet::Inquire(_) => phrase!("decided?", "决定了吗？"),
             Packet::StateRequest(_) => phrase!("how far?", "到哪步了？"),
-            Packet::State(_, ParticipantState::Uncertain) => phrase!("I voted yes", "我已赞成"),
+            Packet::State(_, ParticipantState::Uncertain) => phrase!("I voted YES", "我已赞成"),
             Packet::State(_, ParticipantState::PreCommitted) => phrase!("all said yes", "已预提交"),
             Packet::State(_, ParticipantState::Decided(decision)) => decision.into(),
+        }
+    }
+
+    fn phase(&self) -> Option<Text> {
+        match self {
+            Packet::CanCommit(..) => Some(Text::new("Phase 1: vote", "第一阶段：投票")),
+            Packet::PreCommit(_) => Some(Text::new("Phase 2: pre-commit", "第二阶段：预提交")),
+            Packet::Tell(_, Decision::Commit) => {
+                Some(Text::new("Phase 3: commit", "第三阶段：提交"))
+            }
+            Packet::Tell(_, Decision::Abort) => Some(Text::new("Abort", "回滚")),
+            Packet::StateRequest(_) => Some(Text::new("Termination protocol", "终止协议")),
+            _ => None,
         }
     }
 

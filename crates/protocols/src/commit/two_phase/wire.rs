@@ -1,5 +1,6 @@
 //! The messages between the coordinator and the banks.
 
+use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, phrase};
 
 use crate::commit::database::{Decision, Transaction};
@@ -25,8 +26,8 @@ impl Worded for Packet {
             Packet::Prepare(txn, amount) => {
                 MessageWords::new(format!("PREPARE {txn} {amount}"), ASK_FOR_VOTE)
             }
-            Packet::Vote(txn, true) => says!("YES {txn}", "votes yes to {}", "向 {} 投赞成票"),
-            Packet::Vote(txn, false) => says!("NO {txn}", "votes no to {}", "向 {} 投反对票"),
+            Packet::Vote(txn, true) => says!("YES {txn}", "sends YES to {}", "向 {} 发送 YES"),
+            Packet::Vote(txn, false) => says!("NO {txn}", "sends NO to {}", "向 {} 发送 NO"),
             Packet::Tell(txn, decision) => {
                 MessageWords::new(format!("{decision} {txn}"), decision.told())
             }
@@ -48,6 +49,14 @@ impl Worded for Packet {
             Packet::Tell(_, decision) => decision.into(),
             Packet::Acknowledge(_) => "ACK".into(),
             Packet::Inquire(_) => phrase!("decided?", "决定了吗？"),
+        }
+    }
+
+    fn phase(&self) -> Option<Text> {
+        match self {
+            Packet::Prepare(..) => Some(Text::new("Phase 1: vote", "第一阶段：投票")),
+            Packet::Tell(..) => Some(Text::new("Phase 2: decide", "第二阶段：执行决定")),
+            _ => None,
         }
     }
 

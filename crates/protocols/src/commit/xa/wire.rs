@@ -1,5 +1,6 @@
 //! The coordinator's statements, and a database's replies.
 
+use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, phrase};
 
 use super::recovery::Findings;
@@ -35,10 +36,10 @@ impl Worded for XaMessage {
                 ASK_FOR_VOTE,
             ),
             Self::Prepared(txn, true) => {
-                says!("PREPARED '{txn}'", "votes yes to {}", "向 {} 投赞成票")
+                says!("PREPARED '{txn}'", "votes YES to {}", "向 {} 投赞成票")
             }
             Self::Prepared(txn, false) => {
-                says!("ERROR 23514 '{txn}'", "votes no to {}", "向 {} 投反对票")
+                says!("ERROR 23514 '{txn}'", "votes NO to {}", "向 {} 投反对票")
             }
             Self::End(txn, decision) => {
                 MessageWords::new(format!("{} PREPARED '{txn}'", verb(decision)), decision.told())
@@ -78,6 +79,14 @@ impl Worded for XaMessage {
             Self::List(_) => phrase!("prepared?", "有未决的？"),
             Self::Listed(_, Some(txn)) => phrase!("I have {}", "有 {}", txn),
             Self::Listed(_, None) => phrase!("none", "没有"),
+        }
+    }
+
+    fn phase(&self) -> Option<Text> {
+        match self {
+            Self::Prepare(..) => Some(Text::new("Phase 1: vote", "第一阶段：投票")),
+            Self::End(..) => Some(Text::new("Phase 2: decide", "第二阶段：执行决定")),
+            _ => None,
         }
     }
 

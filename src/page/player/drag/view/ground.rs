@@ -191,11 +191,7 @@ impl GroundLayout {
 /// Draws the run of a goal's attempt up to its current step, in place of the lanes.
 pub(super) fn attempt(run: &Timeline, (width, height): (i32, i32), lang: Lang) -> Html {
     let (viewport, factor) = Viewport::enlarged((width.into(), height.into()), lang);
-    let sight = Sight {
-        horizon: run.len(),
-        lettering: Lettering::Brief,
-        ..Sight::up_to(run.position(), viewport)
-    };
+    let sight = Sight { horizon: run.len(), ..Sight::up_to(run.position(), viewport) };
     let scene = Rc::new(Scene::in_sight(run, &sight));
     picture(&scene.frame, factor, Html::from_iter(under_and_over(&scene, lang, &[])))
 }

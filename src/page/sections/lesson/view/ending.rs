@@ -42,7 +42,7 @@ pub(crate) fn use_before_and_after(player: &Player, cx: &PageCx, is_calm: bool) 
     let lesson_state = player
         .run(cx)
         .lesson_state()
-        .filter(|lesson_state| lesson_state.is_at_ending() && !player.is_story_covered());
+        .filter(|lesson_state| lesson_state.is_cured_at_end() && !player.is_story_covered());
     let shown = lesson_state.as_ref().map(|lesson_state| {
         (lesson_state.lesson().source.clone(), player.run(cx).untested(lang).is_empty())
     });
@@ -129,7 +129,9 @@ pub(super) fn ways_on(
 ) -> Option<Html> {
     let (lang, lesson) = (cx.lang(), lesson_state.lesson());
     let has_cure = lesson_state.is_cured_at_end();
-    let invites = is_last(screen, cx, lesson_state) && lesson.is_introduction();
+    // Below an introduction's figure, all ways but the next lesson wait behind More. A presentation has no More.
+    let has_one_way = lesson_state.is_at_figure() && !screen.shows_more(cx) && !cx.is_presenting();
+    let invites = is_last(screen, cx, lesson_state) && lesson.is_introduction() && !has_one_way;
     let is_alone = cx.course_overview().is_some();
     let level = if is_alone { link_from_lesson(lang, lesson.id) } else { None };
     (next.is_some() || has_cure || invites).then(|| html! {

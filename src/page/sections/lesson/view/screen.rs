@@ -31,6 +31,7 @@ const NEXT_LESSON: Text = Text::new("Next lesson", "下一课");
 const RESULTS: Text = Text::new("Your results", "查看成绩");
 const TASK: Text = Text::new("Your task", "任务");
 const BEGIN: Text = Text::new("Take me through it", "一步步看");
+const INTRODUCTION: Text = Text::new("First, how it works", "先看工作原理");
 const FOR_ME: Text = Text::new("Show me", "替我操作");
 const ABOUT: Text = Text::new("How it works", "工作原理");
 const SKIP: Text = Text::new("Skip", "跳过");
@@ -135,9 +136,14 @@ pub(crate) fn buttons(screen: &RunScreen, cx: &SectionCx, lesson_state: &LessonS
     let (lang, go_on) = (cx.lang(), AnyMessage::from(LessonMessage::Turn { onward: true }));
     if lesson_state.number() == 0 {
         let is_early = screen.player.film(cx).is_some() && !screen.player.has_film_ended(cx);
+        let introduction = screen.player.film(cx).and_then(|film| film.introduction);
+        let introduction = introduction.filter(|id| !cx.progress.has_done(id));
         return html! {
             <div class="lesson-nav">
-                <button type="button" class="primary" data-next="" onclick={on_press(go_on)}>{ if is_early { BEGIN.say(lang) } else { HOW.say(lang) } }</button>
+                if let Some(id) = introduction {
+                    <button type="button" class="primary" data-next="" onclick={on_press(LessonMessage::Open(id))}>{ INTRODUCTION.say(lang) }</button>
+                }
+                <button type="button" class={classes!(introduction.is_none().then_some("primary"))} data-next="" onclick={on_press(go_on)}>{ if is_early { BEGIN.say(lang) } else { HOW.say(lang) } }</button>
                 <button type="button" onclick={on_press(FreePlayMessage::BeginAgain)}>{ BREAK_IT.say(lang) }</button>
             </div>
         };
