@@ -94,7 +94,7 @@ impl FixesReport {
             title: script.title.say(lang).to_owned(),
             goal: words::goal(lang, &fix_it),
             law: fix_it.goal.law.name,
-            attack: words::attack(lang, &fix_it, harder),
+            attack: words::attack(lang, &script.setup, &fix_it, harder),
             harder,
             fixes,
         })

@@ -228,7 +228,12 @@ fn write_text(
         let ((title, changes), counts) = (words::heading(lang, plan, nth), Counts::of(dots, None));
         writeln!(out, "\n{}", [title, &changes].join(" · ").trim_end_matches([' ', '·']))?;
         for fault in &row.faults {
-            writeln!(out, "{:>8}  {}", words::rounded(lang, fault.at), words::fault(lang, fault))?;
+            writeln!(
+                out,
+                "{:>8}  {}",
+                words::rounded(lang, fault.at),
+                words::fault(lang, row, fault)
+            )?;
         }
         for counter in &counts.counters {
             let kind = words::kind(lang, row, counter.kind);

@@ -4,7 +4,7 @@ use faultline::page::{FreePlayMessage, LessonMessage, PlayerMessage};
 use faultline_engine::explain::what_if::Sweep;
 use faultline_engine::explain::why::why;
 use faultline_engine::script::judge;
-use faultline_engine::words::narrate::{caption, news_of_run};
+use faultline_engine::words::narrate::{caption, news_of_run, spoken_names};
 use faultline_engine::words::why::MessageWords;
 use faultline_engine::words::{self, Lang, what_if};
 use faultline_engine::{Script, Timeline};
@@ -74,7 +74,7 @@ fn causes(session: &Session, law: &str) -> Vec<MessageWords> {
 fn slider(script: &str, title: &str) -> (Timeline, Sweep) {
     let mut run = Script::parse(script).expect(script).play().timeline;
     run.play_out();
-    let names = run.world().names();
+    let names = spoken_names(Lang::En, run.world());
     let is_wanted = |sweep: &Sweep| {
         let name = what_if::dial(Lang::En, &names, &sweep.dial);
         name.strip_prefix(title).is_some_and(|rest| !rest.starts_with(char::is_alphabetic))
@@ -101,7 +101,7 @@ fn is_harmless_at_first(sweep: &Sweep) -> bool {
 #[test]
 fn a_transfer_that_waited_for_a_bank_is_settled_once_it_is_back() {
     let mut session = Session::with(BANK_COMES_BACK);
-    assert!(!session.is_red() && !session.ledger().contains("never settled"));
+    assert!(!session.is_red() && !session.ledger().contains("never finished"));
     let blocked = session.page.run().look().index().breaks()[0].1;
     session.send(PlayerMessage::Seek(blocked as usize));
     assert!(session.is_red());
@@ -221,7 +221,7 @@ fn the_ledger_is_red_as_soon_as_two_hold_the_lock() {
     session.send(LessonMessage::Open("the-clock-that-jumped"));
     let both = session.page.run().look().index().breaks()[0].1;
     session.send(PlayerMessage::Seek(both as usize));
-    assert!(session.is_red() && session.ledger().contains("two hold the lock"));
+    assert!(session.is_red() && session.ledger().contains("two workers hold the lock"));
 }
 
 #[test]
@@ -262,10 +262,10 @@ fn a_transfer_that_is_aborted_after_its_customer_gave_up_lacks_only_the_answer()
     assert!(
         causes(&session, "every_transfer_is_settled")
             .iter()
-            .all(|cause| !cause.note.contains("never settled"))
+            .all(|cause| !cause.note.contains("never finished"))
     );
     session.send(PlayerMessage::Seek(60));
-    assert_eq!(headline(Lang::En, &session), "Transfer 7 blocked: banks in doubt");
+    assert_eq!(headline(Lang::En, &session), "Transfer 7 blocked: waiting for a decision");
     assert!(told(&session).contains("are in doubt, and the coordinator is down"));
 }
 
@@ -313,7 +313,7 @@ fn an_order_that_is_charged_after_its_customer_gave_up_lacks_only_the_answer() {
     );
     assert_eq!(headline(Lang::En, &session), "Order 42 given up, yet charged");
     let told = caption(Lang::En, &session.page.run().look()).expect("a step");
-    assert!(!told.contains("never settled"), "{told}");
+    assert!(!told.contains("never finished"), "{told}");
     let why = causes(&session, "every_order_is_settled").pop().expect("a cause");
     assert_eq!(why.note, "Here the law breaks: the customer got no answer.");
 }
@@ -329,7 +329,7 @@ fn why_says_what_blocks_two_phase_commit_and_ends_on_the_banks() {
 #[test]
 #[ignore = "thorough"]
 fn a_slider_brings_a_crashed_coordinator_back() {
-    let (run, back) = slider(COORDINATOR_CRASHES, "transfers comes back after");
+    let (run, back) = slider(COORDINATOR_CRASHES, "The coordinator comes back after");
     assert!(is_harmless_at_first(&back) && back.dial.turn(&run, 1_000_000).broken().is_empty());
     let late = endings(&back).pop().expect("a stretch");
     assert!(late.ends_with("Transfer 7 aborted; the customer got no answer"), "{late}");
@@ -339,8 +339,10 @@ fn a_slider_brings_a_crashed_coordinator_back() {
 #[test]
 #[ignore = "thorough"]
 fn a_slider_moves_a_restart_that_was_made_by_hand() {
-    let (_, back) =
-        slider(&format!("{COORDINATOR_CRASHES}{COMES_BACK_LATE}"), "transfers comes back after");
+    let (_, back) = slider(
+        &format!("{COORDINATOR_CRASHES}{COMES_BACK_LATE}"),
+        "The coordinator comes back after",
+    );
     assert_eq!(what_if::value(Lang::En, &back.dial, back.now), "119.99 s");
     assert!(is_harmless_at_first(&back));
 }
@@ -349,5 +351,5 @@ fn a_slider_moves_a_restart_that_was_made_by_hand() {
 #[ignore = "thorough"]
 fn a_slider_brings_back_a_coordinator_that_crashed_between_two_sends() {
     let script = "run commit/two-phase\nat 0s submit transfer 7\nplay 5 steps\ncrash transfers sending 0\nplay until quiet\n";
-    assert!(is_harmless_at_first(&slider(script, "transfers comes back after").1));
+    assert!(is_harmless_at_first(&slider(script, "The coordinator comes back after").1));
 }

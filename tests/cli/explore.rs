@@ -319,7 +319,8 @@ fn said(arguments: &str) -> (Option<i32>, String) {
 #[test]
 fn two_phase_commit_is_safe_and_blocks_and_its_answer_plays_that_run() {
     let (code, text) = said("commit/two-phase");
-    let headline = "# The money is safe under 1 fault, but 1 crash of the coordinator (transfers) blocks the transfer.\n";
+    let headline =
+        "# The money is safe under 1 fault, but 1 crash of the coordinator blocks the transfer.\n";
     assert!(code == Some(0) && text.starts_with(headline), "{text}");
     assert!(text.contains("\nwhen bank-south promises crash transfers\n"), "{text}");
     let played = json(&run_script(&["--json"], text.as_bytes()));
@@ -374,7 +375,7 @@ fn a_mistake_brings_its_workload_unless_the_user_has_set_another() {
     let (code, text) = said("commit/saga --set order=credit-first --set bob=saves");
     let headline = "No law breaks under 1 fault, but “order credit-first” is a known mistake";
     assert!(code == Some(0) && text.lines().next().unwrap().contains(headline), "{text}");
-    assert!(text.contains("does not show. Also, 1 crash of transfers blocks"), "{text}");
+    assert!(text.contains("does not show. Also, 1 crash of the orchestrator blocks"), "{text}");
 }
 
 #[test]

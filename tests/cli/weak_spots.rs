@@ -202,10 +202,7 @@ fn harm_without_any_fault_is_the_headline_and_the_fixes_are_judged_by_it() {
     let output = run(&arguments("commit/saga --set bob=spends --fault crash"));
     let text = stdout(&output);
     assert_eq!(output.status.code(), Some(1));
-    assert_eq!(
-        text.lines().nth(1),
-        Some("Without any fault: Transfer 7 not done; account overdrawn.")
-    );
+    assert_eq!(text.lines().nth(1), Some("Without any fault: Account overdrawn."));
     assert!(
         text.contains("No further harm found")
             && text.contains("Swap the two steps: cures this run"),
@@ -241,7 +238,7 @@ fn another_harm_is_named_and_not_compared() {
     let script = "run lock/row\nset unique-key off\nset fencing off\nat 0s submit order 42\n\
         at 0s submit order 42\nplay until quiet\ncure set key per-order";
     let text = stdout(&run_with_input(&["weak-spots", "-", "--fault", "pause"], script.as_bytes()));
-    assert!(text.contains("one per order: two hold the lock, without any fault"), "{text}");
+    assert!(text.contains("one per order: two workers hold the lock, without any fault"), "{text}");
 }
 
 #[test]

@@ -32,8 +32,8 @@ const MORE = "More to try";
 const DAMAGE = [
   ["a pause charges twice", "the-lock-that-expired", [/^As in the lesson/], /charged twice/],
   ["a delay charges twice", "the-lock-that-expired", [MORE, /delay one charge/], /charged twice/],
-  ["a crash blocks 2PC", "in-doubt-for-ever", [/^As in the lesson/], /blocked: banks in doubt/],
-  ["two payments overdraw a wallet", "double-spend", [/^As in the lesson/], /wallet overdrawn/],
+  ["a crash blocks 2PC", "in-doubt-for-ever", [/^As in the lesson/], /blocked: waiting for a decision/],
+  ["two payments overdraw a wallet", "double-spend", [/^As in the lesson/], /Wallet overdrawn/],
 ];
 
 for (const [device, how] of Object.entries(DEVICES)) {

@@ -15,7 +15,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 /** Finds a point of the coordinator's lane, at a share of the timeline's width. */
 async function onLane(page, share) {
   const ground = await page.locator(".hand-ground").boundingBox();
-  const name = await page.locator(".hand-ground text", { hasText: "transfers" }).first().boundingBox();
+  const name = await page.locator(".hand-ground text", { hasText: "coordinator" }).first().boundingBox();
   return [ground.x + share * ground.width, name.y + name.height];
 }
 
@@ -53,7 +53,7 @@ test("journey: a goal is missed twice by mouse, and won on its map", async () =>
 test("a finger's tap aims, and the button drops", async () => {
   const { page, close } = await open(BLOCKED, { width: 390, height: 664, touch: true });
   await page.touchscreen.tap(...(await onLane(page, 0.42)));
-  await expect(page.locator(".hand-bar .place")).toContainText("transfers");
+  await expect(page.locator(".hand-bar .place")).toContainText("coordinator");
   await button(page, "Drop here").tap();
   await expect(page.locator(".goal.won")).toBeInViewport();
   await close();

@@ -46,10 +46,10 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
   test(`journey: on ${device}, two-phase commit is blocked by crashing its coordinator`, async () => {
     const { page, press, stepUntil, toEnd, close } = await visit(how, "Two-phase commit (2PC)");
     await stepUntil(onStage(page, /^bank-south.*Commit or abort/));
-    await press(onStage(page, /^transfers, coordinator/));
+    await press(onStage(page, /^coordinator,/));
     await press(inMenu(page, "Crash"));
     await toEnd();
-    await headlineIs(page, "Transfer 7 blocked: banks in doubt");
+    await headlineIs(page, "Transfer 7 blocked: waiting for a decision");
     await expect(page.locator(".draft .at-fault b")).toHaveText("A limit of this design: blocking");
     await close();
   });
@@ -73,7 +73,7 @@ for (const [device, how] of [["a desktop", {}], ["a phone", PHONE]]) {
     const { page, press, close } = await visit(how, /^Deciding on a cached balance/);
     for (const name of ["Hint", "Show me"]) await press(button(page, name));
     await onStage(page, /^database.*alice, -60\.00/).waitFor();
-    await expect(headline(page)).toHaveText(/account overdrawn/, { useInnerText: true });
+    await expect(headline(page)).toHaveText(/Account overdrawn/, { useInnerText: true });
     await close();
   });
 }

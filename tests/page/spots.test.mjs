@@ -90,7 +90,7 @@ test("a map takes any length, and says how to write one", async () => {
   await page.keyboard.press("Enter");
   await expect(page.getByRole("combobox")).toHaveValue("pause-333ms");
   await button(page, /^Delete again.*The search breaks it/).click();
-  await expect(page.locator(".headline")).toContainText("old balance");
+  await expect(page.locator(".headline")).toContainText("Old balance in the cache");
   await explore(page, "Weak spots");
   await expect(page.locator(".spot-mine")).toHaveText("yours");
   await close();

@@ -59,13 +59,13 @@ test("journey: a visitor overdraws the wallet by hand, cures it, and tests SQL o
   await untrue.first().waitFor();
   await schedule(page, "bb");
   await drawn(page, "alice overdrawn").waitFor();
-  await board(page).getByText("wallet overdrawn").waitFor();
+  await board(page).getByText("Wallet overdrawn").waitFor();
   await board(page).getByText("-50.00").first().waitFor();
 
   await button(page, "The check in the UPDATE").click();
   await board(page).getByText("Payment 2 declined").waitFor();
   await board(page).getByText("20.00").first().waitFor();
-  await expect(board(page).getByText("wallet overdrawn")).toHaveCount(0);
+  await expect(board(page).getByText("Wallet overdrawn")).toHaveCount(0);
   await expect.poll(() => hasLoaded(page, "faultline-sql"), "built-in SQL needs no parser").toBe(false);
 
   await button(page, "Edit this SQL").click();

@@ -45,7 +45,7 @@ test("30 phones place a crash, and the clicker shows their first tries, the wind
   await student.getByText("Each try is handed in.").waitFor();
   const crashAt = async (share) => {
     const ground = await student.locator(".hand-ground").boundingBox();
-    const lane = await student.locator(".hand-ground text", { hasText: "transfers" }).first().boundingBox();
+    const lane = await student.locator(".hand-ground text", { hasText: "coordinator" }).first().boundingBox();
     await student.mouse.click(ground.x + share * ground.width, lane.y + lane.height);
   };
   const { fault } = await moveSentBy(student, () => crashAt(0.85));

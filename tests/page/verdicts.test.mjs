@@ -124,7 +124,7 @@ test("two-phase commit is safe, its headline names the blocking, and a row opens
   await choose(page, "commit/two-phase", []);
   await page.getByRole("button", { name: "Find a way to break it" }).first().click();
   await lab(page).getByRole("heading", { name: "It holds, but it can block" }).waitFor();
-  await lab(page).getByText("The money is safe under 1 fault, but 1 crash of the coordinator (transfers) blocks the transfer.").waitFor();
+  await lab(page).getByText("The money is safe under 1 fault, but 1 crash of the coordinator blocks the transfer.").waitFor();
   await lab(page).getByRole("button", { name: /^blocked/ }).click();
   await page.locator(".laws li.broken", { hasText: "Every transfer is settled" }).waitFor();
   await close();

@@ -30,12 +30,12 @@ async fn a_goal_is_missed_twice_and_then_won_by_a_drag() {
         page.let_go().await;
         marks
     };
-    crash("transfers", "*ACK*").await;
+    crash("coordinator", "*ACK*").await;
     page.says("Too late.");
     page.lacks(part(".goal-help"));
     crash("bank-north", "*PREPARE*").await;
     page.has(button("Show where it works"));
-    assert_eq!(crash("transfers", "*YES*").await, 2, "each miss has left a mark");
+    assert_eq!(crash("coordinator", "*YES*").await, 2, "each miss has left a mark");
     page.says("You did it.");
     page.has(verdict("*blocked*"));
     page.has(part(".hand-ground .diagram-down"));

@@ -103,7 +103,7 @@ async fn two_payments_that_read_one_balance_spend_it_twice() {
     }
     page.has(on_stage("app-b*balance is 100*I wait for accounts #1, locked by app-a"));
     page.keys(&["End"]).await;
-    page.has(verdict("*wallet overdrawn*"));
+    page.has(verdict("Wallet overdrawn"));
 }
 
 #[wasm_bindgen_test]

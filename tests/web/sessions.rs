@@ -49,10 +49,10 @@ async fn a_script_chooses_the_view_until_the_viewer_does() {
         "run commit/two-phase\nview timeline\nat 0s submit transfer 7\nplay 2 steps\n",
     )
     .await;
-    page.lacks(on_stage("transfers*"));
+    page.lacks(on_stage("coordinator*"));
     page.press(button("Stage")).await;
     page.reload().await;
-    page.has(on_stage("transfers*"));
+    page.has(on_stage("coordinator*"));
 }
 
 #[wasm_bindgen_test]

@@ -35,9 +35,9 @@ async fn a_fault_in_the_past_makes_a_branch_and_the_old_one_stays() {
     page.press(button("To the end")).await;
     page.has(verdict("Transfer 7 done"));
     page.fill(field("Step"), "4").await;
-    page.cause("transfers, coordinator*", "Crash").await;
+    page.cause("coordinator,*", "Crash").await;
     page.press(button("To the end")).await;
-    page.has(verdict("Transfer 7 blocked: banks in doubt"));
+    page.has(verdict("Transfer 7 blocked: waiting for a decision"));
     page.use_tool("Compare with…").await;
     assert_eq!(part(".branch-list > li").all().len(), 2);
     page.press(button("Show: Main")).await;

@@ -93,7 +93,7 @@ impl BreakIt {
     /// Lists the hints: the kind of gesture, its place, its moment, and the gesture itself.
     pub fn hints(&self, lang: Lang) -> Vec<String> {
         let Some(gesture) = &self.gesture else { return Vec::new() };
-        let names = self.moment.world().names();
+        let names = narrate::spoken_names(lang, self.moment.world());
         let say = |text: Text, nodes: &[NodeId]| {
             let nodes: Vec<String> = nodes.iter().map(|node| names[node.index()].clone()).collect();
             fill(text.say(lang), &nodes)

@@ -1,6 +1,6 @@
 //! The captions of the lessons' runs are one short sentence, cause first. `--nocapture` prints them, to be read.
 
-use faultline_engine::words::narrate::{caption, has_balances, phrase};
+use faultline_engine::words::narrate::{caption, has_balances, news_of_run, phrase};
 use faultline_tiers::sweep;
 
 use crate::*;
@@ -122,6 +122,35 @@ fn the_coordinator_is_called_by_its_role() {
     run.seek(5);
     begins(&caption(Lang::En, &run).unwrap(), "The coordinator crashes");
     begins(&caption(Lang::Zh, &run).unwrap(), "协调者崩溃了");
+}
+
+#[test]
+fn a_bank_votes_yes_as_in_the_books() {
+    let caption = at("in-doubt-for-ever", 4);
+    assert!(caption.ends_with("locks the account, and votes YES on transfer 7."), "{caption}");
+}
+
+/// Returns the verdict at the end of a script's run.
+fn verdict(lang: Lang, script: &str) -> String {
+    let run = faultline_engine::Script::parse(script).unwrap().play().timeline;
+    news_of_run(lang, &run, run.broken().into_iter().map(|(law, _)| law)).0
+}
+
+#[test]
+fn a_verdict_says_only_what_is_wrong_if_each_payment_looks_fine() {
+    let forgotten = "run commit/two-phase\nset decision-log lazy\nat 0s submit transfer 7\n\
+        when transfers commits drop transfers -> bank-north\n\
+        when transfers commits drop transfers -> bank-south\n\
+        when transfers commits crash transfers 1s\nplay until quiet";
+    assert_eq!(verdict(Lang::En, forgotten), "Customer told “done”, but no money moved");
+    assert_eq!(verdict(Lang::Zh, forgotten), "已告知用户成功，钱却没动");
+    for (id, expected) in [
+        ("double-spend", "Wallet overdrawn"),
+        ("the-try-that-came-late", "A bank is left waiting"),
+        ("the-balance-from-yesterday", "Customer saw an old balance"),
+    ] {
+        assert_eq!(verdict(Lang::En, crate::scripts::find(id).unwrap().text), expected);
+    }
 }
 
 #[test]

@@ -8,6 +8,7 @@ use crate::event::Verb;
 use crate::ledger::{Law, PaymentId};
 use crate::simulation::{Event, Simulation};
 use crate::waste::{EventLog, Waste};
+use crate::wording::Phrase;
 
 /// The words in which a protocol differs from its arena.
 #[derive(Clone, Copy)]
@@ -16,8 +17,8 @@ pub struct Dialect {
     pub(crate) verbs: &'static [&'static Verb],
     /// Returns a verb of the same name that says more about this event, such as "debits Alice".
     pub(crate) exact_verb: fn(&System, &Event) -> Option<&'static Verb>,
-    /// Returns what sentences call a node, if that is not its name in scripts.
-    pub spoken_name: fn(&Simulation, NodeId) -> Option<Text>,
+    /// Returns what users read as a node's name, with its article, if that is not its name in scripts.
+    pub spoken_name: fn(&Simulation, NodeId) -> Option<Phrase>,
     /// The noun for a customer's request: `refund`.
     pub(crate) request: Option<Text>,
     /// The noun for a leader's term: `view`.

@@ -216,7 +216,7 @@ impl ExploreReport {
         let report = ExploreReport {
             verdict: "holds",
             summary: judge.headline(Lang::En, breach.map(|(it, found)| (it, found.laws[0]))),
-            laws: judge.rows(Lang::En).into_iter().map(row).collect(),
+            laws: judge.rows(Lang::En, &nodes).into_iter().map(row).collect(),
             notes: [judge.scope(Lang::En), judge.notes(Lang::En), judge.counts(Lang::En)].concat(),
             cut_off: asked.map(|it| it.cut_off.runs()).sum(),
             distinct: statistics.distinct,

@@ -165,7 +165,7 @@ pub(crate) fn lapsed(lang: Lang, old: &Timeline, lapses: Vec<Lapse>) -> Option<N
         let why = match lapse.why {
             Refusal::NoSuchNode(_) if fault.message(old).is_some() => NOT_SENT.say(lang).into(),
             Refusal::NoSuchNode(_) => NOT_HERE.say(lang).into(),
-            why => narrate::refusal(lang, &old.world().names(), &why),
+            why => narrate::refusal(lang, &narrate::spoken_names(lang, old.world()), &why),
         };
         Some(fill(LEFT_OUT.say(lang), &[narrate::interference(lang, old, &fault.made), why]))
     };

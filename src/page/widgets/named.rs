@@ -6,11 +6,11 @@ use faultline_protocols::simulation::Simulation;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::names::{Part, parts, with_spoken};
+use super::names::{Part, in_all_languages, parts};
 use super::prose::with_code;
 
 pub(crate) fn coloured(world: &Simulation, text: &str) -> Html {
-    marked(&with_spoken(world), &palette(world).repeat(1 + Lang::ALL.len()), text)
+    marked(&in_all_languages(world), &palette(world).repeat(Lang::ALL.len()), text)
 }
 
 /// Keeps each name such as `worker-a` on one line. A browser would break it at the hyphen.

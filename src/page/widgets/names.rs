@@ -10,17 +10,9 @@ pub(crate) enum Part<'t> {
     Name(usize, &'t str),
 }
 
-/// Chinese node names, each with the node's name in scripts.
-const CHINESE: [(&str, &str); 3] =
-    [("银行", "bank"), ("网关", "gateway"), ("支付平台", "provider")];
-
-/// Lists the nodes' names in scripts, and then their spoken names in each language. Each group has all nodes in order.
-pub(crate) fn with_spoken(world: &Simulation) -> Vec<String> {
-    let mut names = world.names();
-    for lang in Lang::ALL {
-        names.append(&mut narrate::spoken_names(lang, world));
-    }
-    names
+/// Lists the nodes' shown names in each language. Each language has all nodes in order.
+pub(crate) fn in_all_languages(world: &Simulation) -> Vec<String> {
+    Lang::ALL.map(|lang| narrate::shown_names(lang, world)).concat()
 }
 
 pub(crate) fn parts<'t>(names: &[String], text: &'t str) -> Vec<Part<'t>> {
@@ -44,10 +36,6 @@ pub(crate) fn parts<'t>(names: &[String], text: &'t str) -> Vec<Part<'t>> {
 
 /// Returns the index of the node whose name starts `text`, and the name's length in bytes.
 fn name_at(names: &[String], text: &str) -> Option<(usize, usize)> {
-    let node = |name: &str| names.iter().position(|one| one == name);
-    if let Some((said, name)) = CHINESE.iter().find(|(said, _)| text.starts_with(said)) {
-        return Some((node(name)?, said.len()));
-    }
     // Capitalised, this is the database product rather than a node.
     if text.starts_with("Oracle") {
         return None;
@@ -66,7 +54,7 @@ mod tests {
 
     #[test]
     fn names_are_found_as_whole_words() {
-        let names = ["gateway", "worker-a", "bank"].map(str::to_owned);
+        let names = ["gateway", "worker-a", "bank", "银行"].map(str::to_owned);
         let found = |text| -> Vec<(usize, String)> {
             let parts = parts(&names, text).into_iter();
             parts
@@ -80,7 +68,7 @@ mod tests {
             "The gateway asks worker-a’s Bank. Banks, bank-north and worker-ab do not count.",
         );
         assert_eq!(all, [(0, "gateway".into()), (1, "worker-a".into()), (2, "Bank".into())]);
-        assert_eq!(found("银行响应 worker-a。"), [(2, "银行".into()), (1, "worker-a".into())]);
+        assert_eq!(found("银行响应 worker-a。"), [(3, "银行".into()), (1, "worker-a".into())]);
     }
 
     #[test]

@@ -4,6 +4,7 @@ use faultline_checker::Why;
 use faultline_kernel::text::Text;
 use faultline_protocols::ledger::Law;
 use faultline_protocols::settings::Setting;
+use faultline_protocols::simulation::Simulation;
 use serde::{Deserialize, Serialize};
 
 use crate::Script;
@@ -48,8 +49,8 @@ pub struct Ruling {
     pub goal: Law,
     /// Whether one of the lesson's faults waits for something that the fix never does.
     pub(crate) misses_a_fault: bool,
-    /// The names of the nodes in the fix's setup.
-    pub(crate) names: Vec<String>,
+    /// The world from which the searches start, for the names of its nodes.
+    pub(crate) world: Simulation,
     /// The bounds of the safety search.
     pub(crate) bounds: Bounds,
     /// The bounds of each liveness search.

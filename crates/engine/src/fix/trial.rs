@@ -171,7 +171,7 @@ impl Trial {
             conclusion: Conclusion::Holds,
             goal: fix_it.goal.law,
             misses_a_fault: !RunFault::missing(&case.original, &run).is_empty(),
-            names: case.from.world().names(),
+            world: case.from.world().clone(),
             bounds: case.bounds.clone(),
             end_bounds: case.end_bounds(),
             workload: differences(case.from.setup(), setup),

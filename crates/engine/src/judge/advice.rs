@@ -8,7 +8,7 @@ use faultline_protocols::program::settings::failure_status;
 use super::diagnosis::{Diagnosis, Flaw, InjectedFault, LockFate, diagnose};
 use crate::Timeline;
 use crate::own_code::program::Raised;
-use crate::words::narrate::list;
+use crate::words::narrate::{list, spoken_names};
 use crate::words::{Lang, Text};
 
 /// Formats a gap, such as `Cannot tell: line 7: Redis.scan() is not simulated`.
@@ -73,7 +73,7 @@ impl WorkerFlaw {
 
 /// Describes the faults that break the law, such as `a pause of worker-a that is longer than the lease`.
 pub(super) fn describe_faults(lang: Lang, run: &Timeline, found: &Diagnosis) -> String {
-    let names = run.world().names();
+    let names = spoken_names(lang, run.world());
     let name = |node: NodeId| &*names[node.index()];
     let outlasts = found.lock == LockFate::Expired && !matches!(found.flaw, Flaw::EndlessLock(_));
     let fault = |fault: &InjectedFault| {

@@ -63,8 +63,10 @@ impl Judge {
     }
 
     /// Lists the status of each law. After a gap, the law about gaps is broken, and every unbroken law is undecided.
-    pub fn rows(&self, lang: Lang) -> Vec<LawRow<'_>> {
-        let mut rows = say::rows(lang, &self.survey);
+    ///
+    /// The rows call the nodes by `names`, so that the command line can keep those of scripts.
+    pub fn rows(&self, lang: Lang, names: &[String]) -> Vec<LawRow<'_>> {
+        let mut rows = say::rows(lang, names, &self.survey);
         let Some((finding, gap)) = self.first_gap() else { return rows };
         for row in rows.iter_mut().filter(|row| row.standing != Standing::Broken) {
             *row = if row.law == Law::EVERY_LINE_IS_SIMULATED {

@@ -1,6 +1,6 @@
 //! Payments that finished after their customer had given up waiting.
 //!
-//! The law that every payment is settled stays broken, but “never settled” would be untrue of them.
+//! The law that every payment is settled stays broken, but “never finished” would be untrue of them.
 
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
@@ -11,9 +11,11 @@ use super::timeline::Timeline;
 
 const UNANSWERED: Text = Text::new("the customer got no answer", "用户没有得到答复");
 /// The wording for a transfer of which one part was done twice, where “half done” would be untrue.
-const UNEVEN: Text = Text::new("credit ≠ debit", "扣款与入账不一致");
+const UNEVEN: Text = Text::new("debit and credit differ", "扣款与入账不一致");
 /// The wording for a transfer that some banks, but not all, have booked twice.
 const BOOKED_TWICE: Text = Text::new("booked twice by a bank", "有银行重复记账");
+/// The wording for a transfer whose customer has an answer, but which a bank has not finished.
+const BANK_WAITS: Text = Text::new("a bank is left waiting", "有银行一直在等");
 
 impl Timeline {
     /// Returns `law` with its breach text adjusted to what is still wrong at the current step.
@@ -23,8 +25,14 @@ impl Timeline {
         let is_uneven = |payment: &Payment| {
             payment.booked(Booked::Done).map(|booking| booking.amount.0).sum::<i64>() != 0
         };
+        let only_banks_wait = || {
+            let score = self.world().score();
+            law.is_broken(&score, || true) && !settled(&score, true).iter().any(Fact::is_guilty)
+        };
         if self.lacks_only_answers(law) {
             Law { breach: UNANSWERED, ..law }
+        } else if law == Law::EVERY_TRANSFER_IS_SETTLED && only_banks_wait() {
+            Law { breach: BANK_WAITS, ..law }
         } else if law == Law::A_TRANSFER_IS_ATOMIC && is_repeated() {
             Law { breach: UNEVEN, ..law }
         } else if law == Law::A_TRANSFER_HAPPENS_ONCE

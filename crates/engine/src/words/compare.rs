@@ -85,7 +85,7 @@ mod tests {
         assert!(of_right.starts_with("second run, step ") && of_right.contains("bank crashes"));
         let [_, of_left, of_right] = said(Lang::Zh);
         assert_eq!(of_left, "第一次运行：没有发生。");
-        assert!(of_right.contains("bank 崩溃了"), "{of_right}");
+        assert!(of_right.contains("银行崩溃了"), "{of_right}");
         assert!(remarks(Lang::En, &comparison).is_empty());
         let row = comparison.first.expect("they differ");
         let books = books(Lang::En, left, right, comparison.place(row));

@@ -6,10 +6,13 @@ use faultline_protocols::ledger::Law;
 use faultline_protocols::wallet;
 
 use super::explore::{faults, quoted, reason, sep, with_commas};
-use super::narrate::{list, setting, span, spoken_names, suggestion};
+use super::narrate::{
+    list, setting, shown_name, shown_names, span, spoken_names, subject, suggestion,
+};
 use super::survey::counted_runs;
 use super::text::fill;
 use super::{Lang, Text, grid, say};
+use crate::catalog::Setup;
 use crate::explore::{Bounds, Fault, Faults, Way};
 use crate::fix::{Breach, Conclusion, Doubt, Ruling, allowed};
 use crate::replay::fault::fault_of;
@@ -62,8 +65,11 @@ pub fn foretold(lang: Lang, fix_it: &FixIt, fix: &Fix) -> String {
 }
 
 /// States the faults allowed: `The search may use 1 fault (crash, pause).`
-pub fn attack(lang: Lang, fix_it: &FixIt, harder: bool) -> String {
-    let allowed = allowed(fix_it, harder);
+pub fn attack(lang: Lang, setup: &Setup, fix_it: &FixIt, harder: bool) -> String {
+    let (mut allowed, world) = (allowed(fix_it, harder), fix_it.attack.setup(setup).open());
+    for victim in &mut allowed.victims {
+        *victim = shown_name(lang, &world, victim);
+    }
     let mut said = vec![match allowed.most {
         0 => say(
             lang,
@@ -115,9 +121,13 @@ fn budget(lang: Lang, AllowedFaults { most, kinds, victims }: &AllowedFaults) ->
     } else {
         let [kinds, victims] = [
             of_nodes.join(Text::new(" or ", "或").say(lang)),
-            victims.join(Text::new(" or ", " 或 ").say(lang)),
+            victims
+                .iter()
+                .cloned()
+                .reduce(|one, next| say(lang, "{} or {}", "{} 或 {}", &[&one, &next]))
+                .unwrap_or_default(),
         ];
-        of_victims = say(lang, "{0} of {1}", "{1} {0}", &[&kinds, &victims]);
+        of_victims = say(lang, "{0} of {1}", "{1}{0}", &[&kinds, &subject(lang, &victims)]);
         all.push(&of_victims);
     }
     if all.len() == Fault::ALL.len() {
@@ -145,8 +155,8 @@ const fn noun(fault: Fault) -> Text {
 fn under(lang: Lang, ruling: &Ruling, bounds: &Bounds) -> String {
     match bounds.way {
         Way::Timed { faults: most @ 1.. } => {
-            let victims =
-                bounds.victims.iter().flatten().map(|node| ruling.names[node.index()].clone());
+            let names = shown_names(lang, &ruling.world);
+            let victims = bounds.victims.iter().flatten().map(|node| names[node.index()].clone());
             let allowed = AllowedFaults {
                 most,
                 kinds: bounds.faults.kinds().collect(),

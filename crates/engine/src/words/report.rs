@@ -152,7 +152,7 @@ fn story(lang: Lang, timeline: &Timeline) -> Vec<String> {
 }
 
 fn step_lines(lang: Lang, timeline: &Timeline, step: usize) -> Vec<String> {
-    let names = timeline.world().names();
+    let names = spoken_names(lang, timeline.world());
     let index = timeline.index();
     let sentences = transcript(lang, timeline, step..=step).into_iter();
     let mut lines: Vec<String> =

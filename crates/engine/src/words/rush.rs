@@ -151,7 +151,7 @@ pub fn changes(lang: Lang, plan: &RushHour, changes: &[Change]) -> String {
 }
 
 /// Describes a fault, such as `worker-a paused for 40 s`.
-pub fn fault(lang: Lang, fault: &Fault) -> String {
+pub fn fault(lang: Lang, row: &RushRow, fault: &Fault) -> String {
     let text = match (&fault.harm, fault.lasts) {
         (FaultEffect::Pause(_), Some(_)) => Text::new("{} paused for {}", "{} 暂停 {}"),
         (FaultEffect::Pause(_), None) => Text::new("{} paused for good", "{} 一直暂停"),
@@ -161,7 +161,10 @@ pub fn fault(lang: Lang, fault: &Fault) -> String {
         (FaultEffect::Cut(..), None) => Text::new("{} cut for good", "{} 一直断开"),
     };
     let lasts = rounded(lang, fault.lasts.unwrap_or_default());
-    fill(text.say(lang), &[fault.harm.nodes().join(" → "), lasts])
+    let nodes = fault.harm.nodes();
+    let names: Vec<_> =
+        nodes.iter().map(|node| narrate::shown_name(lang, &row.world, node)).collect();
+    fill(text.say(lang), &[names.join(" → "), lasts])
 }
 
 /// Formats a duration. From one second on, it is rounded to tenths of a second.
@@ -240,7 +243,7 @@ pub fn workload(lang: Lang, row: &RushRow) -> String {
         say(OVERSPENDS, &[money(account.balance), money(asked)]);
     }
     if let Some(machine) = row.first_choice() {
-        say(FIRST_CHOICE, &[machine.to_owned()]);
+        say(FIRST_CHOICE, &[narrate::shown_name(lang, &row.world, machine)]);
     }
     sentences.join(Text::new(" ", "").say(lang))
 }

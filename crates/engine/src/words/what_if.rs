@@ -2,7 +2,7 @@
 
 use faultline_kernel::{Action, Span};
 
-use super::narrate::{capitalised, instruction_phrase, message_phrase, news, span};
+use super::narrate::{capitalised, instruction_phrase, message_phrase, news, span, spoken_names};
 use super::text::{fill, labelled};
 use super::{Lang, Text};
 use crate::catalog::Arena;
@@ -104,7 +104,7 @@ pub fn ending_among(lang: Lang, sweep: &Sweep, stretch: &Stretch) -> String {
 
 /// Builds the figure that shows the ending for each combination of two parameters.
 pub fn map(lang: Lang, title: &str, run: &Timeline, dials: [&Dial; 2], map: &Map) -> figure::Map {
-    let names = run.world().names();
+    let names = spoken_names(lang, run.world());
     let mut kinds: Vec<Kind> = Vec::new();
     let mut kind = |row: usize, column: usize| {
         let of = &map.endings[row][column];

@@ -179,7 +179,7 @@ const WAITS: [(Claimed, Text); 3] = [
 /// Explains why the running banks are still waiting at `step`. No step shows this, because waiting is not an action.
 fn waiting_banks(lang: Lang, timeline: &Timeline, step: usize) -> Vec<String> {
     let world = timeline.branch().world(step);
-    let names = world.names();
+    let names = spoken_names(lang, &world);
     let describe = |(kind, text): (Claimed, Text)| {
         let banks = kind.among(timeline.index().claims(step)).map(|claim| claim.lane);
         let up = banks.filter(|bank| world.health(*bank) == Some(Health::Up));

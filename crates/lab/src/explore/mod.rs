@@ -10,6 +10,7 @@ use faultline_engine::explore::{
 use faultline_engine::judge::Judge;
 use faultline_engine::own_code::grid::untested;
 use faultline_engine::words::explore::{progress, round};
+use faultline_engine::words::narrate::shown_names;
 use faultline_engine::words::survey::{self as say, LawRow, Standing};
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text, grid};
@@ -156,7 +157,8 @@ impl Search {
                 FoundRun::of(finding.found()?, &finding.part.from, row.law)?,
             ))
         };
-        self.runs = Some(self.judge.rows(Lang::En).into_iter().filter_map(shown).collect());
+        let names = self.judge.survey.from.world().names();
+        self.runs = Some(self.judge.rows(Lang::En, &names).into_iter().filter_map(shown).collect());
     }
 
     /// Finds the step that breaks a law, among the runs of the sheet.
@@ -342,8 +344,9 @@ impl Job for Search {
         } else if !self.judge.cannot_tell() {
             buttons.push(random::button(lang));
         }
+        let names = shown_names(lang, self.judge.survey.from.world());
         let mut rows: Vec<Item> =
-            self.judge.rows(lang).into_iter().map(|row| self.item(lang, row)).collect();
+            self.judge.rows(lang, &names).into_iter().map(|row| self.item(lang, row)).collect();
         // Rows that lead to a run come first.
         rows.sort_by_key(|row| row.opens.is_none());
         sheet.blocks.extend([Block::Buttons(buttons), Block::List(rows)]);

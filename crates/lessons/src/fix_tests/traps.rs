@@ -39,7 +39,7 @@ fn the_goal_cannot_be_left_to_another_lesson() {
 fn a_fix_that_ships_once_but_loses_the_order_is_broken() {
     let terms = "goal an_order_is_shipped_once\nattack 1 crash drop of shop-a shop-b";
     let ruling = judge("shipped-twice", terms, &["set duplicates unique-id", "set answer first"]);
-    assert_says(&ruling, &["Breaks on another run: no parcel, no refund"]);
+    assert_says(&ruling, &["Breaks on another run: paid, but no parcel and no refund"]);
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn blocking_fails_only_where_the_lesson_says_so() {
     let judge = |terms: &str| judge("the-event-nobody-published", terms, &["run commit/two-phase"]);
     let blocking = format!("{terms}\nattack blocking");
     assert_says(&judge(terms), &["Goal met"]);
-    assert_says(&judge(&blocking), &["Breaks on another run: transfer never settled"]);
+    assert_says(&judge(&blocking), &["Breaks on another run: transfer never finished"]);
 }
 
 #[test]

@@ -107,7 +107,8 @@ pub(super) fn lasting_role(run: &Timeline, node: NodeId, lang: Lang) -> Option<S
     else {
         return None;
     };
-    Some(narrate::phrase(lang, &run.branch().world(0).card(node)?.role?))
+    let role = narrate::phrase(lang, &run.branch().world(0).card(node)?.role?);
+    (!narrate::shown_names(lang, run.world())[node.index()].starts_with(&role)).then_some(role)
 }
 
 /// Returns the role to show below a lane's name, if it fits.

@@ -101,7 +101,11 @@ impl Painter<'_> {
         let (y, mut x) = (head.y + head.h / 2.0, head.x + (head.w / 16.0).min(12.0));
         let font = bold((9.5 + head.w / 26.0).min(16.0));
         // The icon gives way to a long name.
-        if head.w > 120.0 && font.fits(self.survey.name(node), head.w - 50.0) {
+        let name = self.survey.name(node);
+        if head.w > 120.0
+            && font.fits(name, head.w - 50.0)
+            && self.pen.fits(font, name, head.w - 47.0)
+        {
             let radius = if head.w > 190.0 { 15.0 } else { 13.0 };
             let centre = (x + radius, y);
             let is_grey = self.survey.colour(node) == GREY || self.state.health == Health::Down;
@@ -125,7 +129,7 @@ impl Painter<'_> {
             x += 2.0 * radius + 9.0;
         }
         let room = head.x + head.w - x - (head.w / 40.0).min(4.0);
-        let (name, (status, is_shown)) = (self.survey.name(node), self.status(room));
+        let (status, is_shown) = self.status(room);
         let is_long = !self.pen.fits(font, name, room + 2.0);
         // A name that is too long takes the status's line, too.
         if is_long && let Some(hyphen) = name.rfind('-') {
@@ -219,6 +223,7 @@ impl Painter<'_> {
         let NodeState { role, status, timer, health, .. } = self.state;
         let [role, mut status] =
             [role, status].map(|it| it.as_ref().map(|it| phrase(self.lang, it)));
+        let role = role.filter(|role| !self.survey.name(self.place.node).starts_with(role));
         if *health == Health::Down {
             status = Some(words::MEMORY_LOST.say(self.lang).to_owned());
         }

@@ -23,6 +23,8 @@ pub struct CloseUp {
     survey: StageNeeds,
     moment: StageState,
     columns: [Vec<NodeId>; 2],
+    /// The machine that stays if there is room for only one.
+    foremost: Option<NodeId>,
 }
 
 /// A [`CloseUp`] in a window.
@@ -43,7 +45,8 @@ impl CloseUp {
             let first = nodes.next().unwrap_or(0);
             let mut pair = [first, nodes.find(|node| *node != first).unwrap_or(first)];
             sorted::sort_by_key(&mut pair, |node| (kinds[*node], *node));
-            CloseUp::of(run, [&[&names[pair[0]]], &[&names[pair[1]]]], lang)
+            let close_up = CloseUp::of(run, [&[&names[pair[0]]], &[&names[pair[1]]]], lang);
+            CloseUp { foremost: Some(NodeId(first as u8)), ..close_up }
         })
     }
 
@@ -56,14 +59,15 @@ impl CloseUp {
         for node in columns.iter().flatten() {
             shrink(*node, &mut moment, &mut survey);
         }
-        CloseUp { survey, moment, columns }
+        let nodes = columns.iter().flatten().copied();
+        let foremost = nodes.min_by_key(|node| relevance(&survey, &moment, *node));
+        CloseUp { survey, moment, columns, foremost }
     }
 
     /// Draws the close-up for a window of `room` pixels.
     pub fn drawing(&self, room: Point) -> CloseUpDrawing {
-        let CloseUp { survey, moment, columns } = self;
-        let first = columns.iter().flatten().min_by_key(|node| relevance(survey, moment, **node));
-        let alone = [Vec::from_iter(first.copied())];
+        let CloseUp { survey, moment, columns, foremost } = self;
+        let alone = [Vec::from_iter(*foremost)];
         let columns = if room.0 < LEAST_FOR_TWO { &alone[..] } else { columns };
         let layout = Layout::close_up(&survey.cast, columns, room);
         CloseUpDrawing {
@@ -99,7 +103,7 @@ fn most_relevant(run: &Timeline, lang: Lang) -> Vec<String> {
     let mut survey = without_grid(run, lang);
     let (moment, mut nodes) = (StageState::of(run, &mut survey), survey.cast.on_stage());
     sorted::sort_by_key(&mut nodes, |node| relevance(&survey, &moment, *node));
-    nodes.iter().take(2).map(|node| survey.name(*node).to_owned()).collect()
+    nodes.iter().take(2).map(|node| survey.cast.names[node.index()].clone()).collect()
 }
 
 /// Removes a card's SQL statement, and the room that the card reserves for other steps.

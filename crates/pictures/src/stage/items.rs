@@ -49,7 +49,12 @@ pub(super) struct Column<'a> {
 
 /// Returns the letter that distinguishes a node from others of its kind: `replica-b` is B.
 pub(super) fn initial(name: &str) -> String {
-    name.rsplit('-').next().and_then(|it| it.get(..1)).unwrap_or("?").to_ascii_uppercase()
+    name.rsplit('-')
+        .next()
+        .and_then(|last| last.chars().next())
+        .unwrap_or('?')
+        .to_ascii_uppercase()
+        .into()
 }
 
 /// Formats the number of yes votes out of all voters.

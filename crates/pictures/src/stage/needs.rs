@@ -3,7 +3,7 @@
 //! The measured sizes never shrink, so cards keep their positions while a run plays or rewinds.
 //! Only a new fault, or a run beyond [`MOST_STEPS`], can make a card grow.
 
-use faultline_engine::words::Lang;
+use faultline_engine::words::{Lang, narrate};
 use faultline_engine::{By, Index, Timeline, Until};
 use faultline_kernel::{Action, NodeId, Span};
 use faultline_lessons::listings::Tracker;
@@ -64,7 +64,8 @@ impl Need {
 pub struct Cast {
     pub machines: Vec<Machine>,
     pub(super) formation: Formation,
-    pub(super) names: Vec<String>,
+    /// The nodes' names in scripts, by which the machines of two runs are matched.
+    pub names: Vec<String>,
     pub(super) needs: Vec<Need>,
     /// The pairs of nodes that exchange messages, with the lower id first.
     pairs: Vec<(NodeId, NodeId)>,
@@ -122,6 +123,7 @@ pub(super) struct Scales {
 
 pub struct StageNeeds {
     pub lang: Lang,
+    /// The names on the cards.
     pub names: Vec<String>,
     pub cast: Cast,
     pub(super) colours: Vec<&'static str>,
@@ -144,7 +146,7 @@ pub struct StageNeeds {
 
 impl StageNeeds {
     pub(super) fn blank(run: &Timeline, lang: Lang) -> StageNeeds {
-        let (world, names) = (run.world(), run.world().names());
+        let (world, names) = (run.world(), narrate::shown_names(lang, run.world()));
         let amounts = world.books().payments.into_iter().map(|it| it.amount).filter(|it| it.0 > 0);
         let (formation, mut colours) = (run.setup().entry.descriptor().formation, palette(world));
         if formation == Formation::Shards {
@@ -160,7 +162,7 @@ impl StageNeeds {
             cast: Cast {
                 machines: world.machines(),
                 formation,
-                names: names.clone(),
+                names: world.names(),
                 needs: vec![Need::default(); names.len()],
                 pairs: Vec::new(),
             },

@@ -25,7 +25,7 @@ impl Law {
             "What one replica has decided for a place in the ledger, no other replica decides differently.",
             "账本的每个位置，一旦有副本作出决定，其他副本就不会作出不同的决定。",
         ),
-        breach: Text::new("replicas disagree", "副本互相矛盾"),
+        breach: Text::new("copies of the ledger disagree", "各副本的账对不上"),
         rests_on_clocks: false,
         is_of_the_end: false,
         facts: |score, _| {
@@ -57,7 +57,7 @@ impl Law {
             "If the customer was told that a deposit is done, those who go on with the ledger have it on disk.",
             "如果已经通知用户存款成功，继续保管账本的副本就已把这笔存款落盘。",
         ),
-        breach: Text::new("acknowledged deposit lost", "已确认的存款丢失"),
+        breach: Text::new("confirmed deposit lost", "已确认的存款丢失"),
         rests_on_clocks: false,
         is_of_the_end: false,
         facts: |score, _| {
@@ -101,7 +101,7 @@ impl Law {
             "Whoever has heard of a deposit, and then reads the balance, finds it there.",
             "得知存款成功之后再读余额，一定能看到这笔存款。",
         ),
-        breach: Text::new("old balance read", "读到旧余额"),
+        breach: Text::new("customer saw an old balance", "用户看到了旧余额"),
         rests_on_clocks: false,
         is_of_the_end: false,
         facts: |score, _| {
@@ -115,7 +115,7 @@ impl Law {
         name: "every_deposit_is_settled",
         title: Text::new("Every deposit is settled", "每笔存款都有结果"),
         sentence: Text::new("In the end the customer has an answer.", "最终，用户得到结果。"),
-        breach: Text::new("deposit never settled", "存款悬而未决"),
+        breach: Text::new("deposit never finished", "存款悬而未决"),
         rests_on_clocks: true,
         is_of_the_end: true,
         facts: settled,

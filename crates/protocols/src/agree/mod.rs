@@ -81,12 +81,12 @@ pub static ARENA: Arena = Arena {
 
 /// Describes what has become of a deposit.
 fn outcome(deposit: &Payment) -> Outcome {
-    // A deposit that is pending on only one replica cannot have been committed, so it takes two to be "in the log".
+    // A deposit that is pending on only one replica cannot have been committed, so it takes two to be "recorded".
     let known = deposit.booked(Booked::Pending).count() > 1;
     let told = deposit.settlement == Settlement::Acknowledged;
     let (text, is_bad) = match deposit.times() {
         0 if told && !known => (Text::new("lost", "丢失"), true),
-        0 if known => (Text::new("in the log", "已写入日志"), false),
+        0 if known => (Text::new("recorded, not yet credited", "已记录，尚未入账"), false),
         0 => (Text::new("not credited", "未入账"), false),
         1 => (Text::new("credited", "已入账"), false),
         2 => (Text::new("credited twice", "入账两次"), true),

@@ -22,7 +22,7 @@ impl Law {
             "If the customer was told that a payment is done, the database has it, or will have it.",
             "如果已经通知用户付款成功，数据库里就有这笔付款，或者最终会有。",
         ),
-        breach: Text::new("acknowledged write lost", "已确认的写入丢失"),
+        breach: Text::new("confirmed payment lost", "已确认的付款丢失"),
         rests_on_clocks: false,
         is_of_the_end: false,
         facts: |score, _| {
@@ -87,7 +87,7 @@ impl Law {
         name: "every_payment_is_settled",
         title: Text::new("Every payment is settled", "每笔付款都有结果"),
         sentence: Text::new("In the end the customer has an answer.", "最终，用户得到结果。"),
-        breach: Text::new("payment never settled", "付款悬而未决"),
+        breach: Text::new("payment never finished", "付款悬而未决"),
         rests_on_clocks: true,
         is_of_the_end: true,
         facts: settled,

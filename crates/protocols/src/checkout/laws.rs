@@ -55,7 +55,7 @@ impl Law {
             "In the end, a customer who has paid has a parcel or the money back.",
             "最终，付了款的用户要么收到包裹，要么拿回钱。",
         ),
-        breach: Text::new("no parcel, no refund", "既不发货也不退款"),
+        breach: Text::new("paid, but no parcel and no refund", "付了款，既不发货也不退款"),
         rests_on_clocks: true,
         is_of_the_end: true,
         facts: |score, over| {
@@ -94,7 +94,7 @@ impl Law {
             "An order goes from open, through processing, to paid or cancelled. Only a refund comes after that.",
             "订单从待支付经过支付中，走到已支付或已取消；之后只可能退款。",
         ),
-        breach: Text::new("status went back", "状态倒退"),
+        breach: Text::new("order’s status went backwards", "订单状态倒退"),
         rests_on_clocks: false,
         is_of_the_end: false,
         facts: |score, _| {

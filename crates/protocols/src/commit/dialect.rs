@@ -1,17 +1,26 @@
-//! The words that depend on the node: whom a bank debits or credits, and what sentences call the node `transfers`.
+//! The words that depend on the node: whom a bank debits or credits, and what users read for the node `transfers`.
 
-use faultline_kernel::NodeId;
 use faultline_kernel::text::Text;
+use faultline_kernel::{NodeId, phrase};
 
-use super::{FIRST_BANK, SERVICE, Workload, items};
+use super::{FIRST_BANK, Workload, items};
 use crate::actor::{System, World, score};
 use crate::dialect::Dialect;
 use crate::event::Verb;
 use crate::ledger::{Booked, Law, PaymentId, Settlement};
 use crate::simulation::{Event, Simulation};
+use crate::wording::Phrase;
 
 pub(super) static DIALECT: Dialect =
     Dialect { exact_verb, spoken_name, as_broken, ..Dialect::PLAIN };
+
+/// The dialect of protocols whose banks answer with YES or NO.
+pub(super) static VOTING: Dialect = Dialect {
+    exact_verb: |system, event| {
+        VOTES.iter().find(|vote| *vote == event.verb).or_else(|| exact_verb(system, event))
+    },
+    ..DIALECT
+};
 
 /// Declares a verb about a transfer. The clauses are given in pieces, and without their subject.
 macro_rules! verb {
@@ -57,6 +66,22 @@ macro_rules! crediting {
     ]),+]};
 }
 
+static VOTES: [Verb; 2] = [
+    verb!(
+        "promises",
+        "votes YES",
+        "投 YES",
+        "locks the account, and votes YES on transfer {transfer}",
+        "锁定账户，对转账 #{transfer} 投赞成票（YES）"
+    ),
+    verb!(
+        "refuses",
+        "votes NO",
+        "投 NO",
+        "votes NO on transfer {transfer}",
+        "对转账 #{transfer} 投反对票（NO）"
+    ),
+];
 static BEFORE_DEBIT: [Verb; 3] = preparing!("debit" "扣款");
 static BEFORE_CREDIT: [Verb; 3] = preparing!("credit" "入账");
 /// The verbs of a booking and its reversal, for each bank in order. Only the first two banks have a payer.
@@ -97,21 +122,17 @@ fn as_broken(law: Law, world: &World) -> Law {
     Law { breach, ..law }
 }
 
-/// Calls `transfers` by the role on its card, because its name reads as a verb. `transfers-b` keeps its name.
-fn spoken_name(world: &Simulation, node: NodeId) -> Option<Text> {
-    if node != SERVICE {
-        return None;
-    }
-    let role = world.card(node)?.role;
-    let [only, first] = if role == Some(items::COORDINATOR.into()) {
-        [("the coordinator", "协调者"), ("the first coordinator", "第一个协调者")]
-    } else if role == Some(items::ORCHESTRATOR.into()) {
-        [("the orchestrator", "编排者"), ("the first orchestrator", "第一个编排者")]
-    } else {
-        [("the transfer service", "转账服务"), ("the first transfer service", "第一个转账服务")]
-    };
+/// Calls `transfers` by its role, because its name reads as a verb. Several of them get letters, as workers do.
+fn spoken_name(world: &Simulation, node: NodeId) -> Option<Phrase> {
     let members = &world.world().protocol().members;
-    let has_peer = members.iter().any(|member| member.name == "transfers-b");
-    let (en, zh) = if has_peer { first } else { only };
-    Some(Text::new(en, zh))
+    let suffix = members.get(node.index())?.name.strip_prefix("transfers")?;
+    let role = world.card(node)?.role;
+    let mut roles = [items::COORDINATOR, items::ORCHESTRATOR].into_iter().map(Phrase::from);
+    let noun = roles.find(|noun| role.as_ref() == Some(noun));
+    let noun = noun.unwrap_or_else(|| phrase!("service", "转账服务"));
+    Some(if members.iter().any(|member| member.name == "transfers-b") {
+        phrase!("{}{}", "{}{}", noun, if suffix.is_empty() { "-a" } else { suffix })
+    } else {
+        phrase!("the {}", "{}", noun)
+    })
 }

@@ -196,7 +196,7 @@ pub(crate) static PRE_COMMITS: Verb = Verb {
     numbers: &["transfer"],
     says: |_| {
         Text::new(
-            "{who} learns that all banks have voted yes on transfer {transfer}",
+            "{who} learns that all banks have voted YES on transfer {transfer}",
             "{who}得知所有银行都对转账 #{transfer} 投了赞成票",
         )
     },

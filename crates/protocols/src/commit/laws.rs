@@ -119,7 +119,7 @@ impl Law {
             "If the customer was told that a transfer is done, every bank books it.",
             "如果已经通知用户转账成功，每家银行就一定会记账。",
         ),
-        breach: Text::new("acknowledged transfer lost", "已确认的转账丢失"),
+        breach: Text::new("customer told “done”, but no money moved", "已告知用户成功，钱却没动"),
         rests_on_clocks: false,
         is_of_the_end: false,
         facts: |score, _| {
@@ -158,7 +158,7 @@ impl Law {
             "In the end the customer has an answer, and no bank is in doubt.",
             "最终，用户得到结果，也没有银行未决。",
         ),
-        breach: Text::new("transfer never settled", "转账悬而未决"),
+        breach: Text::new("transfer never finished", "转账悬而未决"),
         rests_on_clocks: true,
         is_of_the_end: true,
         facts: |score, over| {

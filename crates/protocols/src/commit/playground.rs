@@ -32,8 +32,8 @@ pub(crate) static PLAYGROUND: Playground = Playground {
         Try {
             id: "crash-service",
             text: Text::new(
-                "Crash the transfers server once a bank has promised or moved money.",
-                "等一家银行作出承诺或记账之后，让服务器 transfers 崩溃。",
+                "Once a bank has promised or moved money, crash the machine that asked it to.",
+                "等一家银行作出承诺或记账之后，让发起请求的那台机器崩溃。",
             ),
             deed: Deed::Crash,
             targets: |world| {

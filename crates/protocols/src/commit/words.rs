@@ -53,7 +53,7 @@ pub(super) const ASK_AGAIN: Quantity = Quantity {
 pub(super) fn banks_late() -> TimerWords {
     TimerWords::new(
         "banks-late",
-        Text::new("banks late", "银行未响应"),
+        Text::new("time-out", "等待超时"),
         Text::new("{it} has not heard from every bank", "{it}没有收到每家银行的响应"),
     )
 }

@@ -46,7 +46,7 @@ impl Law {
              was not released. What a worker believes does not count.",
             "任何时刻都不会有两个 worker 同时持有有效租约：已授予、未到期、也未释放。worker 自己怎么认为不算数。",
         ),
-        breach: Text::new("two hold the lock", "锁有两个持有者"),
+        breach: Text::new("two workers hold the lock", "锁有两个持有者"),
         rests_on_clocks: true,
         is_of_the_end: false,
         facts: |score, _| {
@@ -65,7 +65,7 @@ impl Law {
              forget it.",
             "如果已经告诉用户订单付款成功，银行就一定扣过款，而且不会忘记。",
         ),
-        breach: Text::new("acknowledged payment lost", "确认过的付款丢失"),
+        breach: Text::new("confirmed payment lost", "已确认的付款丢失"),
         rests_on_clocks: false,
         is_of_the_end: false,
         facts: |score, _| {
@@ -86,7 +86,7 @@ impl Law {
              customer knows.",
             "当不会再有事情自行发生时，每个提交过的订单都已付款，用户也已得知。",
         ),
-        breach: Text::new("order never settled", "订单悬而未决"),
+        breach: Text::new("order never finished", "订单悬而未决"),
         rests_on_clocks: true,
         is_of_the_end: true,
         facts: settled,

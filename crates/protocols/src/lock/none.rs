@@ -46,7 +46,7 @@ pub(super) const LAWS: [Law; 6] = {
             "Two workers never work on the same order at once.",
             "任何时刻都不会有两个 worker 同时处理同一个订单。",
         ),
-        breach: Text::new("two work on one order", "订单被同时处理"),
+        breach: Text::new("two workers on one order", "订单被同时处理"),
         ..Law::AT_MOST_ONE_HOLDER
     };
     laws

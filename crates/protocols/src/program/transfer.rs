@@ -37,8 +37,8 @@ pub const REFUSES: Switch = Switch {
             Text::new("neither", "都不拒绝"),
             Text::new("Both banks accept the transfer.", "两家银行都接受这笔转账。"),
         ),
-        choice("north", Text::new("Alice’s bank", "Alice 的银行"), REFUSES_ALL),
-        choice("south", Text::new("Bob’s bank", "Bob 的银行"), REFUSES_ALL),
+        choice("north", Text::new("only bank-north", "仅 bank-north"), REFUSES_ALL),
+        choice("south", Text::new("only bank-south", "仅 bank-south"), REFUSES_ALL),
     ],
 };
 
@@ -60,8 +60,8 @@ pub const NEXT: Switch = Switch {
             Text::new("accepted", "都不拒绝"),
             Text::new("Both banks accept transfer 8.", "两家银行都接受转账 #8。"),
         ),
-        choice("north-refuses", Text::new("Alice’s bank refuses", "Alice 的银行拒绝"), REFUSES_ALL),
-        choice("south-refuses", Text::new("Bob’s bank refuses", "Bob 的银行拒绝"), REFUSES_ALL),
+        choice("north-refuses", Text::new("bank-north refuses", "bank-north 拒绝"), REFUSES_ALL),
+        choice("south-refuses", Text::new("bank-south refuses", "bank-south 拒绝"), REFUSES_ALL),
     ],
 };
 

@@ -81,7 +81,7 @@ fn outcome(top_up: &Payment) -> Outcome {
     let is_somewhere = top_up.booked(Booked::Pending).next().is_some();
     let (text, is_bad) = match (top_up.times(), top_up.settlement) {
         (0, Settlement::GivenUp) => (Text::new("given up", "已放弃"), true),
-        (0, Settlement::Open) if !is_somewhere => (Text::new("in nobody’s hands", "已丢失"), true),
+        (0, Settlement::Open) if !is_somewhere => (Text::new("lost", "已丢失"), true),
         (0, _) => (Text::new("not credited", "未入账"), false),
         (1, _) => (Text::new("credited", "已入账"), false),
         (2, _) => (Text::new("credited twice", "入账了两次"), true),

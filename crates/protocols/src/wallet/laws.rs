@@ -59,7 +59,7 @@ impl Law {
             "A request that comes twice is paid once, and refunds never exceed their payment.",
             "重复的请求只出款一次；退款总额不会超过原付款金额。",
         ),
-        breach: Text::new("paid twice", "重复出款"),
+        breach: Text::new("money paid out twice", "重复出款"),
         rests_on_clocks: false,
         is_of_the_end: false,
         facts: |score, _| breaches(score, 2),

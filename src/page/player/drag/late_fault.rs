@@ -7,7 +7,7 @@ use faultline_engine::explain::weak_spots::{
 };
 use faultline_engine::run::partition::Partition;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{BranchId, Instruction, Timeline};
 use faultline_kernel::{Action, NodeId, Span};
 use faultline_protocols::simulation::Health;
@@ -126,9 +126,11 @@ impl EarlierMoment {
     pub(super) fn note(&self, baseline: &Baseline, branch: BranchId) -> Option<Rc<MovedFault>> {
         let (spot, change) = self.choice()?;
         let text = if change.is_some() { CHANGES } else { BUSY };
-        let name = &baseline.run.world().names()[usize::from(spot.node)];
-        let note = Lang::ALL
-            .map(|lang| fill(text.say(lang), &[name, &spot_name(lang, &baseline.run, spot)]));
+        let name = narrate::node_name(baseline.run.world(), NodeId(spot.node));
+        let note = Lang::ALL.map(|lang| {
+            let values = [narrate::phrase(lang, &name), spot_name(lang, &baseline.run, spot)];
+            fill(text.say(lang), &values)
+        });
         Some(Rc::new(MovedFault { branch, note }))
     }
 }

@@ -2,7 +2,7 @@
 
 use faultline_engine::catalog::{Entry, Setup};
 use faultline_engine::run::partition::Partition;
-use faultline_engine::words::Text;
+use faultline_engine::words::{Text, narrate};
 use faultline_engine::{By, Instruction, Timeline};
 use faultline_kernel::{Action, NodeId, Rng, Span, Step};
 use faultline_protocols::agree::event::OVERWRITES;
@@ -177,8 +177,8 @@ impl<'r> Quorum<'r> {
     /// Describes a recent overwrite, restart or failed pre-vote of a follower of `leader`, which
     /// the picture alone does not explain.
     fn news(&self, leader: NodeId) -> Option<Phrase> {
-        let (run, names) = (self.run, self.run.world().names());
-        let name = |node: NodeId| Phrase::from(&names[node.index()]);
+        let run = self.run;
+        let name = |node: NodeId| narrate::node_name(run.world(), node);
         let first = run.index().first_after(run.now().minus(LATELY));
         let has_pre_votes =
             run.setup().settings.get("pre-vote").is_some_and(|it| it.to_string() == "on");
@@ -209,8 +209,8 @@ impl<'r> Quorum<'r> {
     /// Describes the cluster's state in a sentence. Returns `None` for a leaderless protocol that
     /// has a majority.
     pub(crate) fn state(&self) -> Option<Phrase> {
-        let (leaders, names) = (leaders(self.run), self.run.world().names());
-        let name = |node: &NodeId| Phrase::from(&names[node.index()]);
+        let leaders = leaders(self.run);
+        let name = |node: &NodeId| narrate::node_name(self.run.world(), *node);
         let (needed, all) = (Phrase::from(self.needed()), Phrase::from(self.members.len()));
         let cut_off = leaders.iter().find(|leader| self.reach(**leader) < self.needed());
         match (cut_off, leaders.last()) {

@@ -1,7 +1,7 @@
 //! The customers' buttons. If the workload has no unused request of a kind, a press enlarges the workload.
 
 use faultline_engine::catalog::Setup;
-use faultline_engine::words::Text;
+use faultline_engine::words::{Text, narrate};
 use faultline_engine::{Instruction, Timeline};
 use faultline_kernel::{Action, NodeId, Protocol};
 use faultline_protocols::Role;
@@ -195,9 +195,10 @@ fn largest(setup: &Setup, further: Further) -> Setup {
 /// Returns an error if the named node is paused or down. A node that the request itself adds counts as running.
 fn check_running(run: &Timeline, name: &str) -> Result<(), Phrase> {
     let world = run.world();
-    let node = world.world().node_ids().zip(world.names()).find(|(_, known)| known == name);
-    match node.and_then(|(node, _)| world.health(node)) {
-        Some(Health::Paused | Health::Down) => Err(NOT_RUNNING.with([name.into()])),
+    match world.world().node_ids().zip(world.names()).find(|(_, known)| known == name) {
+        Some((node, _)) if world.health(node) != Some(Health::Up) => {
+            Err(NOT_RUNNING.with([narrate::node_name(world, node)]))
+        }
         _ => Ok(()),
     }
 }

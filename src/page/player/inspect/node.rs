@@ -48,7 +48,7 @@ pub(crate) struct InspectorProps {
 
 pub(crate) fn inspector(props: &InspectorProps) -> Html {
     let run = props.run.look();
-    let names = run.world().names();
+    let names = narrate::shown_names(props.lang, run.world());
     let choose = sender(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         PlayerMessage::InspectNode(NodeId(select.value().parse().unwrap_or(0)))

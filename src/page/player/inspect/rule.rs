@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Entry;
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text};
+use faultline_engine::words::{Lang, Text, narrate};
 use yew::prelude::*;
 
 use super::sources::Sources;
@@ -79,7 +79,7 @@ pub(crate) fn rule_that_ran(run: &Timeline, lang: Lang, shelf: &Shelf) -> Html {
         Reading::Done(sources) => rule.and_then(|rule| sources.find(run.setup().entry, rule)),
         _ => None,
     };
-    let names = run.world().names();
+    let names = narrate::shown_names(lang, run.world());
     let node = run.index().node(run.position()).and_then(|node| names.get(node.index()).cloned());
     html! {
         <div class="rule">

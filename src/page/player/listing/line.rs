@@ -1,7 +1,7 @@
 //! One line of a listing: badges, code, and notes.
 
 use faultline_engine::words::text::fill;
-use faultline_engine::words::{Lang, Text};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::listings::{LineId, Reading};
 use faultline_protocols::simulation::Health;
 use yew::prelude::*;
@@ -79,7 +79,7 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
         <li {class} aria-current={row.has_run.then_some("step")}>
             { above }
             <@{if onclick.is_some() { "button" } else { "div" }} class="code-line" title={tabindex.map(|_| title.say(lang))} {tabindex} {onclick}>
-                <span class="gutter" data-number={props.number.map(|number| number.to_string())}>{ for row.badges.iter().map(badge) }</span>
+                <span class="gutter" data-number={props.number.map(|number| number.to_string())}>{ for row.badges.iter().map(|machine| badge(lang, machine)) }</span>
                 <code class="indent" data-indent={indent.clone()} />
                 <span class="code-text">
                     <code><span class="copied-indent">{ indent }</span>{ for tokens_in(code, props.syntax).into_iter().map(token) }</code>
@@ -107,11 +107,12 @@ fn numbers(lang: Lang, row: &Row, of_missing_line: bool) -> Html {
 }
 
 /// Draws a machine's letter or number: `A` for `worker-a`.
-fn badge(badge: &Badge) -> Html {
-    let last = badge.name.rsplit('-').next().unwrap_or_default();
-    let letters = if last.len() > 2 { last.get(..1).unwrap_or_default() } else { last };
+fn badge(lang: Lang, badge: &Badge) -> Html {
+    let name = narrate::phrase(lang, &badge.name);
+    let last = name.rsplit(['-', ' ']).next().unwrap_or_default();
+    let letters: String = last.chars().take(if last.len() > 2 { 1 } else { 2 }).collect();
     let class = classes!("line-badge", badge.colour, badge.has_ended.then_some("ended"));
-    html! { <b {class} role="img" aria-label={badge.name.clone()} title={badge.name.clone()}>{ letters.to_ascii_uppercase() }</b> }
+    html! { <b {class} role="img" aria-label={name.clone()} title={name.clone()}>{ letters.to_ascii_uppercase() }</b> }
 }
 
 fn notes(lang: Lang, row: &Row) -> Vec<Html> {
@@ -121,8 +122,12 @@ fn notes(lang: Lang, row: &Row) -> Vec<Html> {
         .iter_mut()
         .find(|(_, known, _)| known == text)
     {
-        Some((_, _, machines)) => machines.extend(machine.map(badge)),
-        None => notes.push((kind, text.into(), machine.map(badge).into_iter().collect())),
+        Some((_, _, machines)) => machines.extend(machine.map(|machine| badge(lang, machine))),
+        None => notes.push((
+            kind,
+            text.into(),
+            machine.map(|machine| badge(lang, machine)).into_iter().collect(),
+        )),
     };
     if row.is_to_blame {
         add(

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_engine::words::narrate::phrase;
 use faultline_engine::words::text::{fill, labelled};
-use faultline_engine::words::{Lang, Text, stage as words};
+use faultline_engine::words::{Lang, Text, narrate, stage as words};
 use faultline_engine::{By, Instruction, Timeline};
 use faultline_kernel::{Action, NodeId, Span};
 use faultline_lessons::ReviewTask;
@@ -148,7 +148,7 @@ pub(crate) fn CodePanel(PanelProps { run, why, is_mistake_only, excerpt }: &Pane
     let (panel, roles) =
         use_sight(if few.is_some() || *is_mistake_only { Vec::new() } else { wanted }, is_behind);
 
-    let names = timeline.world().names();
+    let names = narrate::shown_names(lang, timeline.world());
     let syntax = if timeline.world().interleaves() { Syntax::Sql } else { Syntax::Python };
     let line = |id: LineId, row: Row| {
         let line = &listings.roles[id.role].lines[id.line];
@@ -246,7 +246,7 @@ fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
 fn title(lang: Lang, listing: &Listing, names: &[String]) -> String {
     let title = phrase(lang, &listing.title);
     match listing.nodes[..] {
-        [only] if !title.eq_ignore_ascii_case(&names[only.index()]) => {
+        [only] if !title.to_lowercase().contains(&names[only.index()]) => {
             format!("{title} · {}", names[only.index()])
         }
         _ => title,
@@ -312,7 +312,7 @@ fn menu(lang: Lang, run: &Timeline, selected: &Selected, select: &Callback<LineI
     };
     html! {
         <p class="line-menu">
-            { coloured(world, &world.names()[node.index()]) }
+            { coloured(world, &narrate::shown_names(lang, world)[node.index()]) }
             for (label, action, lasts) in faults {
                 <button type="button" onclick={on_click(PlayerMessage::Give(vec![Instruction::Do(action)], lasts))}>
                     { fill(label.say(lang), &[duration(A_WHILE)]) }

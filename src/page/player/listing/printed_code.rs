@@ -17,7 +17,7 @@ const TO_BLAME: Text = Text::new("▶ marks the line to blame.", "▶ 标出的�
 
 /// Draws a run's listings. If `answered` is a lesson's id, as on an answer sheet, marks that lesson's line to blame.
 pub(crate) fn printed_code(lang: Lang, run: &Timeline, answered: Option<&str>) -> Html {
-    let (listings, names) = (Listings::of(run.setup()), run.world().names());
+    let (listings, names) = (Listings::of(run.setup()), narrate::shown_names(lang, run.world()));
     let blamed = answered.and_then(|lesson| line_to_blame(lesson, run.setup(), &listings));
     let mut rows = Vec::new();
     for setting in &listings.settings {
@@ -54,7 +54,7 @@ pub(crate) fn printed_blame(lang: Lang, lesson_state: &LessonState) -> Option<Ht
     let rows =
         near.flat_map(|(nth, code)| marked_rows(lang, code, (nth == line).then_some(blamed)));
     Some(html! {
-        <div class="printed-code">{ row("printed-role", listing.heading(lang, &run.world().names())) }{ for rows }</div>
+        <div class="printed-code">{ row("printed-role", listing.heading(lang, &narrate::shown_names(lang, run.world()))) }{ for rows }</div>
     })
 }
 
@@ -77,7 +77,10 @@ pub(crate) fn exercise_code(lang: Lang, exercise: Exercise) -> Option<Html> {
     let setup = &find(exercise.review)?.script.setup;
     let (roles, mut rows) = (Listings::of(setup).roles, Vec::new());
     for listing in &roles {
-        rows.push(row("printed-role", listing.heading(lang, &setup.open().names())));
+        rows.push(row(
+            "printed-role",
+            listing.heading(lang, &narrate::shown_names(lang, &setup.open())),
+        ));
         rows.extend(listing.lines.iter().map(|line| code_row("printed-line", line.text(lang))));
     }
     Some(html! { <div class="exercise-code">{ rows }</div> })
@@ -109,7 +112,7 @@ pub(crate) fn printed_fixes(lang: Lang, lesson_state: &LessonState) -> Option<Ht
     Some(html! {
         <section class="printed-fixes">
             <h2>{ FIXES.say(lang) }</h2>
-            <p><b>{ prose(&words::goal(lang, fix_it)) }</b>{ " " }{ prose(&words::attack(lang, fix_it, false)) }</p>
+            <p><b>{ prose(&words::goal(lang, fix_it)) }</b>{ " " }{ prose(&words::attack(lang, setup, fix_it, false)) }</p>
             <div class="printed-code">{ for fixes }</div>
         </section>
     })

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::explore::Mistake;
+use faultline_engine::words::narrate::node_name;
 use faultline_kernel::NodeId;
 use faultline_lessons::listings::{LineId, Listings, Reading, Tracker};
 use faultline_lessons::mistakes::{GuiltyLine, MissingLine, line_to_blame};
@@ -12,6 +13,7 @@ use faultline_lessons::{ReviewTask, Side};
 use faultline_pictures::scene::palette;
 use faultline_protocols::ledger::Claimed;
 use faultline_protocols::simulation::Health;
+use faultline_protocols::wording::Phrase;
 
 use super::why_marks::{FigureNumber, WhyMarks};
 use crate::page::player::run::Run;
@@ -24,7 +26,7 @@ const STEPS_AHEAD: usize = 2_000;
 /// The badge that represents a machine on a line.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Badge {
-    pub(super) name: String,
+    pub(super) name: Phrase,
     pub(super) colour: &'static str,
     pub(super) health: Health,
     pub(super) has_ended: bool,
@@ -215,13 +217,17 @@ impl ListingTracker {
         rows.wanted.extend(recent.find_map(line_of));
         rows.wanted.extend(culprit);
         rows.want_changes();
-        let machines = (0..).map(NodeId).zip(world.names().into_iter().zip(palette(world)));
-        for (node, (name, colour)) in machines {
+        for (node, colour) in (0..).map(NodeId).zip(palette(world)) {
             let (Some(role), Some(health)) = (listings.role_of(node), world.health(node)) else {
                 continue;
             };
             let position = self.tracker.position(node, step);
-            let badge = Badge { name, colour, health, has_ended: position.has_ended };
+            let badge = Badge {
+                name: node_name(world, node),
+                colour,
+                health,
+                has_ended: position.has_ended,
+            };
             // After a task has ended, show only its stale values.
             for reading in
                 position.readings.iter().filter(|reading| reading.is_stale || !position.has_ended)

@@ -54,7 +54,7 @@ fn a_paused_worker_keeps_its_line_and_its_lock_becomes_untrue() {
     let mut reader = LessonWithCode::of("the-lock-that-expired");
     reader.turn_to(3);
     let badges = reader.row("is_paid").badges;
-    assert_eq!((badges[0].name.as_str(), badges[0].health), ("worker-a", Health::Paused));
+    assert_eq!((&badges[0].name, badges[0].health), (&"worker-a".into(), Health::Paused));
     assert!(reader.row("redis.set").readings[0].1.is_stale);
 
     reader.run.change(|run| run.seek(run.position() - 1));

@@ -4,7 +4,7 @@ use faultline_kernel::NodeId;
 use faultline_pictures::stage::{StageNeeds, StageState};
 
 use crate::page::player::run::Run;
-use crate::page::widgets::names::{Part, parts, with_spoken};
+use crate::page::widgets::names::{Part, in_all_languages, parts};
 
 /// Lists the machines that the part does not name, and that do nothing in it.
 pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &StageState) -> Vec<NodeId> {
@@ -21,7 +21,7 @@ pub(super) fn machines(run: &Run, needs: &StageNeeds, moment: &StageState) -> Ve
         lesson_state.your_turn(lang).unwrap_or_default(),
     ];
     let said = said.join(" ") + " " + &question.unwrap_or_default();
-    let named = parts(&with_spoken(run.look().world()), &said);
+    let named = parts(&in_all_languages(run.look().world()), &said);
     let matters = |node: NodeId| {
         named.iter().any(
             |part| matches!(part, Part::Name(nth, _) if nth % needs.names.len() == node.index()),

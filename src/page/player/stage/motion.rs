@@ -133,7 +133,7 @@ impl Motion {
         let mut survey = plan::survey(&props.run, props.lang);
         // Cards that have grown keep their size when a fault is changed or undone.
         if let Some(before) = before
-            && before.survey.names == survey.names
+            && before.survey.cast.names == survey.cast.names
             && (before.run.can_undo() || props.run.can_undo())
         {
             survey.cast.include(&before.survey.cast);

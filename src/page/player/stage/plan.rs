@@ -15,7 +15,7 @@ pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {
     };
     if let Some(lesson_state) = run.lesson_state() {
         for other in lesson_state.timelines().iter().filter(|other| !std::ptr::eq(*other, &*now)) {
-            if other.world().names() == survey.names {
+            if other.world().names() == survey.cast.names {
                 survey.cast.include(&StageNeeds::of(other, lang).cast);
             }
         }

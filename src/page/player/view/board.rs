@@ -106,8 +106,10 @@ pub(crate) fn verdict(props: &BoardProps, buttons: Buttons) -> Html {
     };
     let waste = if bad { None } else { run.waste(run.position()) };
     if let Some(waste) = &waste {
-        let (who, what) =
-            (&run.world().names()[waste.node.index()], narrate::phrase(props.lang, &waste.text));
+        let (who, what) = (
+            &narrate::shown_names(props.lang, run.world())[waste.node.index()],
+            narrate::phrase(props.lang, &waste.text),
+        );
         headline = [headline, labelled(props.lang, who, &what)]
             .join(Text::new("; ", "；").say(props.lang));
     }

@@ -73,7 +73,7 @@ fn a_comparison_is_the_same_after_a_reload_and_in_another_browser() {
         headings(&page),
         [
             "Alternative · Three-phase commit (3PC): Transfer 7 aborted",
-            "My run · Two-phase commit (2PC): Transfer 7 blocked: banks in doubt",
+            "My run · Two-phase commit (2PC): Transfer 7 blocked: waiting for a decision",
         ]
     );
     let address = page.picture_address().unwrap();

@@ -122,7 +122,11 @@ pub(crate) fn prompt(screen: &RunScreen, cx: &SectionCx) -> Vec<String> {
     if let Some((fix_it, attempts)) = lesson_state.fix_it().zip(screen.attempts(cx)) {
         add(
             FIX_IT.say(lang),
-            [words::goal(lang, fix_it), words::attack(lang, fix_it, false)].join("\n"),
+            [
+                words::goal(lang, fix_it),
+                words::attack(lang, &lesson_state.lesson().script.setup, fix_it, false),
+            ]
+            .join("\n"),
         );
         for fix in &fix_it.fixes {
             if attempts.chosen.as_ref().is_none_or(|chosen| *chosen == fix.name) {

@@ -1,6 +1,6 @@
 //! The shell: the bar, and the open section's home or the player.
 
-use faultline_engine::words::Lang;
+use faultline_engine::words::{Lang, narrate};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -72,7 +72,7 @@ pub fn App(props: &AppProps) -> Html {
         browser::started();
         local_storage::opened();
     });
-    let names = state.run().look().world().names();
+    let names = narrate::spoken_names(cx.lang(), state.run().look().world());
     let run = match player.panel::<ShownMap>() {
         _ if !is_shown => Html::default(),
         Some(map) => {

@@ -15,7 +15,7 @@ use crate::judge::answer::never_ran;
 use crate::judge::cannot_tell;
 use crate::own_code::blame::damaged;
 use crate::run::instruction::Rule;
-use crate::words::narrate::{phrase, span, times};
+use crate::words::narrate::{phrase, span, spoken_names, times};
 use crate::words::{Lang, Text, say};
 use crate::{Instruction, Timeline};
 
@@ -189,7 +189,7 @@ fn circumstances(lang: Lang, run: &Timeline) -> Vec<String> {
             run.rules().last()
         && let Action::Crash { node, .. } | Action::CrashSending { node, .. } = crash
     {
-        let bank = &run.world().names()[node.index()];
+        let bank = &spoken_names(lang, run.world())[node.index()];
         let time_outs = run.index().events().iter().filter(|(_, event)| *event.verb == TIMES_OUT);
         let times = times(lang, time_outs.count() as u32);
         sentences.push(say(

@@ -2,6 +2,7 @@
 
 use faultline_kernel::{Action, NodeId, Rng, Seed, Span, Step};
 use faultline_protocols::ledger::Law;
+use faultline_protocols::simulation::Simulation;
 
 use super::dot::Answers;
 use super::{Dot, Draw, Fault, FaultEffect, RushDial, RushHour, draw};
@@ -30,6 +31,8 @@ pub struct RushRow {
     pub missing: Vec<String>,
     /// The laws, worded for this protocol. A `Dot` refers to a law by its index here.
     pub laws: Vec<Law>,
+    /// The world at the start of each run.
+    pub world: Simulation,
     names: Vec<String>,
     /// The customer's commands, each with the node that takes it.
     requests: Vec<(u16, NodeId)>,
@@ -76,7 +79,7 @@ impl RushRow {
             .collect();
         let laws = world.laws().iter().map(|law| world.as_broken(*law)).collect();
         let plan = RushHour { faults: Vec::new(), fix: Vec::new(), ..plan.clone() };
-        RushRow { plan, setup, faults, missing, laws, names, requests }
+        RushRow { plan, setup, faults, missing, laws, world, names, requests }
     }
 
     /// Counts the requests of one customer.
@@ -86,7 +89,7 @@ impl RushRow {
 
     /// Names the machine that gets every customer's first message, if there are others of its kind.
     pub(crate) fn first_choice(&self) -> Option<&str> {
-        let mut world = self.setup.open();
+        let mut world = self.world.clone();
         let request = Step::now(Action::Command(self.requests.first()?.0));
         let asked = world.apply(&request, &mut Rng::Least).ok()?.sent.first()?.at.to.index();
         let machines = world.machines();

@@ -2,8 +2,8 @@
 
 use faultline_kernel::text::is_chinese;
 use faultline_kernel::{NodeId, Rate, Span};
-use faultline_protocols::simulation::Simulation;
 
+use super::names::capitalised;
 use crate::words::{Lang, Text, say};
 
 /// Formats a duration, such as `40 s`, `1.5 s` or `5 ms`. The value is rounded: 7.313 ms becomes `7.3 ms`.
@@ -49,25 +49,6 @@ fn decimal(us: u64, unit: u64, places: u32) -> String {
 pub(super) fn factor(rate: Rate) -> String {
     let permille = u64::from(rate.as_permille());
     decimal(permille, 1, 3)
-}
-
-/// Lists what sentences and buttons call the nodes: their names in scripts, or a role such as `the coordinator`.
-pub fn spoken_names(lang: Lang, world: &Simulation) -> Vec<String> {
-    let mut names = world.names();
-    for (node, name) in world.world().node_ids().zip(&mut names) {
-        if let Some(spoken) = (world.dialect().spoken_name)(world, node) {
-            *name = spoken.say(lang).into();
-        }
-    }
-    names
-}
-
-/// Capitalises the article of a [spoken name](spoken_names) that begins `text`. Names from scripts stay in lower case.
-pub fn capitalised(mut text: String) -> String {
-    if text.starts_with("the ") || text.starts_with("your ") {
-        text[..1].make_ascii_uppercase();
-    }
-    text
 }
 
 pub(super) fn name(names: &[String], id: NodeId) -> String {

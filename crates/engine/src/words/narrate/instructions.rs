@@ -5,8 +5,9 @@ use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
 use faultline_protocols::gateway::asks_again;
 use faultline_protocols::wording::{Phrase, next_statement};
 
-use super::fragments::{factor, list, name, ordinal, quoted, span, spoken_names};
+use super::fragments::{factor, list, name, ordinal, quoted, span};
 use super::labels::phrase;
+use super::names::{shown_names, spoken_names};
 use crate::replay::interference::{Interference, Source};
 use crate::run::partition::Partition;
 use crate::script::Omission;
@@ -64,7 +65,7 @@ pub fn groups(lang: Lang, names: &[String], partition: &Partition) -> String {
 
 /// Describes an interference with a run, without its duration. Names a message by its short label.
 pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
-    let (names, first) = (run.world().names(), &it.instructions[0]);
+    let (names, first) = (shown_names(lang, run.world()), &it.instructions[0]);
     let (text, values) =
         match (first, Partition::made_by(&it.instructions, &run.world().machines())) {
             (_, Some(partition)) if it.is_repair() => {

@@ -39,7 +39,8 @@ pub(super) fn send_clause(
 
 /// Returns the clause that reports that a timer fired.
 pub(super) fn fired_clause(lang: Lang, who: &str, timer: &TimerWords) -> String {
-    fill(&timer.fired.say(lang).replace("{it}", &subject(lang, who)), &[&timer.of])
+    let clause = timer.fired.say(lang).replace("{}", "{0}").replace("{it}", "{1}");
+    fill(&clause, &[&timer.of, &subject(lang, who)])
 }
 
 /// Returns the clause, without a subject, that reports that a timer was set, or `None` if that is not worth reporting.

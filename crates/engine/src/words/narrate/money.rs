@@ -13,6 +13,7 @@ use faultline_protocols::{Outcome, commit};
 
 use super::caption::damage::absent;
 use super::fragments::span;
+use super::names::spoken_names;
 use crate::Timeline;
 use crate::catalog::Arena;
 use crate::words::{Lang, Text, say};
@@ -73,15 +74,15 @@ fn headline_with(
     parts.join(Text::new("; ", "；").say(lang))
 }
 
-/// Returns the headline, and whether it is bad news. If the payments look fine, the headline also names a broken law:
-/// `Payment 1 done; old balance in the cache`.
+/// Returns the headline, and whether it is bad news. If the payments look fine but a law is broken, the headline says
+/// what is wrong instead: `Old balance in the cache`.
 pub fn news(
     lang: Lang,
     arena: &Arena,
     books: &Books,
     broken: impl IntoIterator<Item = Law>,
 ) -> (String, bool) {
-    with_breach(lang, arena, headline(lang, arena, books), books, &mut broken.into_iter())
+    with_breach(lang, arena, &[], headline(lang, arena, books), books, &mut broken.into_iter())
 }
 
 /// Returns the [`news`] of a run at its current step.
@@ -112,6 +113,7 @@ pub fn news_of_run(
     with_breach(
         lang,
         arena,
+        world.calls(),
         summary,
         &books,
         &mut broken.into_iter().map(|law| run.as_it_stands(law)),
@@ -142,7 +144,9 @@ pub fn without_requests(lang: Lang, run: &Timeline, step: usize, books: &Books) 
     let [up, all] = counts.map(|count| count.to_string());
     Some(match leaders.filter(|(_, leader)| is_up(leader)).max() {
         _ if replicas.len() < 2 => NO_REQUEST.say(lang).to_owned(),
-        Some((_, leader)) => fill(LEADS.say(lang), &[&up, &all, &world.names()[leader.index()]]),
+        Some((_, leader)) => {
+            fill(LEADS.say(lang), &[&up, &all, &spoken_names(lang, &world)[leader.index()]])
+        }
         None => fill(NO_LEADER.say(lang), &[up, all]),
     })
 }
@@ -150,6 +154,7 @@ pub fn without_requests(lang: Lang, run: &Timeline, step: usize, books: &Books) 
 fn with_breach(
     lang: Lang,
     arena: &Arena,
+    calls: &[String],
     summary: String,
     books: &Books,
     broken: &mut dyn Iterator<Item = Law>,
@@ -159,11 +164,20 @@ fn with_breach(
         return (summary, true);
     }
     // Two leases by themselves cost nobody money, so any other law comes first.
-    let law = broken.min_by_key(|law| *law == Law::AT_MOST_ONE_HOLDER);
-    match law.map(|law| law.breach.say(lang)) {
-        Some(breach) => (format!("{summary}{}{breach}", Text::new("; ", "；").say(lang)), true),
-        None => (summary, false),
+    let Some(law) = broken.min_by_key(|law| *law == Law::AT_MOST_ONE_HOLDER) else {
+        return (summary, false);
+    };
+    let mut breach = law.breach.say(lang).to_owned();
+    // The outcomes are news too if the money is still right, if a customer never heard them, or if the calls are the
+    // user's own.
+    let is_unheard = books.payments.iter().any(|payment| payment.settlement == Settlement::GivenUp);
+    if law == Law::AT_MOST_ONE_HOLDER || is_unheard || !calls.is_empty() {
+        return (say(lang, "{}; {}", "{}；{}", &[&summary, &breach]), true);
     }
+    if let Some(initial) = breach.get_mut(..1) {
+        initial.make_ascii_uppercase();
+    }
+    (breach, true)
 }
 
 /// Names a request: `redeem(7)` if it is among `calls`, else `Order 42`.
@@ -206,7 +220,7 @@ fn obstacle(lang: Lang, world: &Simulation, transfer: &Payment) -> Option<String
     let claims = world.score().claims;
     let is_in_doubt = |bank| Claimed::InDoubt.among(&claims).any(|claim| claim.lane == bank);
     if transfer.booked(Booked::Pending).any(|booking| is_in_doubt(booking.at)) {
-        return Some(say(lang, "banks in doubt", "银行未决", &[]));
+        return Some(say(lang, "waiting for a decision", "在等最终决定", &[]));
     }
     let cut = (!world.cuts().is_empty()).then(|| say(lang, "the network is cut", "网络中断", &[]));
     absent(lang, world).into_iter().next().or(cut)

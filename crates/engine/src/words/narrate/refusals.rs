@@ -133,5 +133,5 @@ pub fn refusal(lang: Lang, names: &[String], refusal: &Refusal) -> String {
             vec![span(lang, due)],
         ),
     };
-    fill(text.say(lang), &values)
+    super::capitalised(fill(text.say(lang), &values))
 }

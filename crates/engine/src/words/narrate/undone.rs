@@ -40,7 +40,7 @@ pub fn why_refused(
     why: Refusal,
 ) -> String {
     // Only the first sentence is used. The rest is advice for users of the page.
-    let chinese = refusal(Lang::Zh, &run.world().names(), &why);
+    let chinese = refusal(Lang::Zh, &super::spoken_names(Lang::Zh, run.world()), &why);
     let said = say(
         lang,
         "{0}",

@@ -7,7 +7,7 @@ use faultline_kernel::NodeId;
 use faultline_protocols::ledger::Law;
 
 use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
-use super::narrate::span;
+use super::narrate::{span, spoken_names};
 use super::text::fill;
 use super::{Lang, Text, say};
 use crate::explore::{
@@ -117,11 +117,12 @@ pub(crate) fn unbroken(
                 let known = say(BUT, &[held, &say(words, &[&is_known(lang, mistake)])]);
                 let Some((node, finding)) = blocking else { return known };
                 let blocks = blocks(lang, survey, node, finding);
-                say(Text::new("{} Also, {}.", "{}另外，{}。"), &[&known, blocks.trim_start()])
+                say(Text::new("{} Also, {}.", "{}另外，{}。"), &[&known, &blocks])
             }
-            (None, Some((node, finding))) => {
-                say(BUT, &[&safe, &blocks(lang, survey, node, finding)])
-            }
+            (None, Some((node, finding))) => say(
+                Text { zh: "{}，但 {}。", ..BUT },
+                &[&safe, &blocks(lang, survey, node, finding)],
+            ),
             (None, None) => say(ALONE, &[&safe]),
         },
     }
@@ -252,22 +253,19 @@ fn loses(lang: Lang, survey: &SearchPlan, node: NodeId, finding: &Finding) -> St
     fill(words.say(lang), &[lost, under(lang, survey, &survey.question.bounds)])
 }
 
-/// Describes how a crash of `node` blocks a payment, such as `1 crash of the coordinator (…) blocks the transfer`.
+/// Describes how a crash of `node` blocks a payment, such as `1 crash of the coordinator blocks the transfer`.
 fn blocks(lang: Lang, survey: &SearchPlan, node: NodeId, finding: &Finding) -> String {
     let payment =
         survey.from.setup().entry.arena.payment.say(lang).replace(" {id}", "").to_lowercase();
-    let name = &survey.from.world().names()[node.index()];
+    let name = &names(lang, survey, &[node]);
     if finding.part.purpose == (Purpose::Outage { node, leaves: OutageHarm::BankInDoubt }) {
-        let words = Text::new(
-            "1 crash of the coordinator ({}) blocks the {}",
-            "协调者（{}）崩溃一次就会阻塞{}",
-        );
+        let words = Text::new("1 crash of {} blocks the {}", "{} 崩溃一次就会阻塞{}");
         return fill(words.say(lang), &[name, &payment]);
     }
     fill(
         Text::new(
             "1 crash of {} blocks the {} while it is down",
-            " {} 崩溃一次，就会在它恢复之前阻塞{}",
+            "{} 崩溃一次，就会在它恢复之前阻塞{}",
         )
         .say(lang),
         &[name, &payment],
@@ -380,6 +378,6 @@ pub fn random_bounds(lang: Lang, bounds: &Bounds, seed: u64) -> String {
 }
 
 fn names(lang: Lang, survey: &SearchPlan, nodes: &[NodeId]) -> String {
-    let all = survey.from.world().names();
+    let all = spoken_names(lang, survey.from.world());
     nodes.iter().map(|id| all[id.index()].as_str()).collect::<Vec<_>>().join(sep(lang))
 }

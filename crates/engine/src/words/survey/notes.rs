@@ -8,7 +8,7 @@ use super::{counted_runs, is_known};
 use crate::catalog::Setup;
 use crate::explore::{Bounds, CutOff, Mistake, Outcome, Purpose, SearchPlan, Timeouts, Way};
 use crate::words::explore::{happened, kind, left_out, sep, with_commas};
-use crate::words::narrate::span;
+use crate::words::narrate::{shown_names, span};
 use crate::words::{Lang, Text};
 
 const CLICKS_TWICE: Text = Text::new(
@@ -50,7 +50,7 @@ pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
         );
         notes.push(in_the_end.say(lang).to_owned());
     }
-    notes.push(left_out(lang, &survey.from.world().names(), bounds));
+    notes.push(left_out(lang, &shown_names(lang, survey.from.world()), bounds));
     notes.retain(|note| !note.is_empty());
     notes
 }

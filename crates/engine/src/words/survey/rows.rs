@@ -5,7 +5,7 @@ use faultline_kernel::text::fill;
 use faultline_protocols::Role;
 use faultline_protocols::ledger::Law;
 
-use super::{names, under, with, with_faults};
+use super::{sep, under, with, with_faults};
 use crate::explore::{Answer, Finding, Outcome, Purpose, SearchPlan};
 use crate::words::{Lang, Text};
 
@@ -63,9 +63,9 @@ impl LawRow<'_> {
     }
 }
 
-pub(crate) fn rows(lang: Lang, survey: &SearchPlan) -> Vec<LawRow<'_>> {
+pub(crate) fn rows<'s>(lang: Lang, names: &[String], survey: &'s SearchPlan) -> Vec<LawRow<'s>> {
     let laws = survey.question.laws.iter();
-    laws.map(|law| with_outages(lang, survey, row(lang, survey, *law))).collect()
+    laws.map(|law| with_outages(lang, names, survey, row(lang, survey, *law))).collect()
 }
 
 fn row(lang: Lang, survey: &SearchPlan, law: Law) -> LawRow<'_> {
@@ -110,10 +110,17 @@ fn row(lang: Lang, survey: &SearchPlan, law: Law) -> LawRow<'_> {
 
 /// Adds the results of the single-crash searches to a law's row. They change the row's status only if they also change
 /// the headline.
-fn with_outages<'s>(lang: Lang, survey: &'s SearchPlan, mut row: LawRow<'s>) -> LawRow<'s> {
+fn with_outages<'s>(
+    lang: Lang,
+    names: &[String],
+    survey: &'s SearchPlan,
+    mut row: LawRow<'s>,
+) -> LawRow<'s> {
     let is_broken = row.standing == Standing::Broken;
     for standing in [Standing::Holds, Standing::Blocked, Standing::Lost] {
-        let Some((crash, finding)) = outage(lang, survey, row.law, standing) else { continue };
+        let Some((crash, finding)) = outage(lang, names, survey, row.law, standing) else {
+            continue;
+        };
         let say = |en, zh| fill(Text::new(en, zh).say(lang), &[&crash]);
         match standing {
             Standing::Holds if is_broken => {}
@@ -139,12 +146,13 @@ fn with_outages<'s>(lang: Lang, survey: &'s SearchPlan, mut row: LawRow<'s>) -> 
 }
 
 /// Describes the crashes that give `law` the status `standing`, and returns the search that shows this best.
-fn outage(
+fn outage<'s>(
     lang: Lang,
-    survey: &SearchPlan,
+    names: &[String],
+    survey: &'s SearchPlan,
     law: Law,
     standing: Standing,
-) -> Option<(String, &Finding)> {
+) -> Option<(String, &'s Finding)> {
     let servers = survey.from.world().nodes_as(Role::Server);
     let (nodes, findings): (Vec<NodeId>, Vec<&Finding>) = (survey.outages())
         .filter(|(_, finding)| finding.part.question.laws[0].name == law.name)
@@ -167,5 +175,6 @@ fn outage(
         (Standing::Blocked, Some((_, finding))) => finding,
         _ => first,
     };
-    Some((fill(words.say(lang), &[names(lang, survey, &nodes)]), shown_by))
+    let names: Vec<&str> = nodes.iter().map(|node| names[node.index()].as_str()).collect();
+    Some((fill(words.say(lang), &[names.join(sep(lang))]), shown_by))
 }

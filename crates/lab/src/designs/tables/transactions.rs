@@ -88,7 +88,7 @@ pub(super) static TABLE: DesignTable = DesignTable {
             strike: Strike::AtAnyStep("crash transfers"),
         },
         Fault {
-            title: Text::new("Bob’s bank crashes for 30 s", "Bob 的银行宕机 30 秒"),
+            title: Text::new("bank-south crashes for 30 s", "bank-south 宕机 30 秒"),
             given: "",
             strike: Strike::AtAnyStep("crash bank-south 30s"),
         },

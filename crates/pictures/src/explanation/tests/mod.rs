@@ -105,7 +105,7 @@ fn without_blame_the_headline_states_only_fault_and_damage() {
     assert!(!explanation.has_cause && explanation.culprits.is_empty());
     assert_eq!(
         explanation.headline,
-        "replica-a crashes, and restarts 1 s later. The result: acknowledged deposit lost."
+        "replica-a crashes, and restarts 1 s later. The result: confirmed deposit lost."
     );
 }
 

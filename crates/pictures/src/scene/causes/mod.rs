@@ -9,7 +9,7 @@ mod spacing;
 use std::rc::Rc;
 
 use faultline_engine::Timeline;
-use faultline_engine::words::Lang;
+use faultline_engine::words::{Lang, narrate};
 use faultline_kernel::{NodeId, sorted};
 use faultline_protocols::card::Machine;
 use faultline_protocols::damage;
@@ -61,7 +61,8 @@ impl Scene {
 /// Lays out the figure of an explanation. It ends with the last cause, or with the damage.
 #[inline(never)]
 pub(super) fn scene(run: &Timeline, explanation: &Explanation, viewport: Viewport) -> Scene {
-    let (causes, names) = (Causes::of(run, explanation), run.world().names());
+    let causes = Causes::of(run, explanation);
+    let names = narrate::shown_names(viewport.lang, run.world());
     let heads: Vec<_> = causes.lanes.iter().map(|nodes| nodes[0]).collect();
     let mut titles: Vec<_> =
         causes.lanes.iter().map(|nodes| alike::name(&names, nodes).0).collect();

@@ -33,7 +33,7 @@ fn without_a_lock_nobody_holds_one() {
     let told = |lang| told(lang, "lock/none\nset ask-again 1s", "order 42");
     says(
         &told(Lang::En),
-        &["two work on one order", "and so does"],
+        &["two workers on one order", "and so does"],
         &["lock", "lease", "believes"],
     );
     says(&told(Lang::Zh), &["开始处理订单 42"], &["锁", "持有", "租约"]);
@@ -93,7 +93,7 @@ fn a_transfer_that_is_done_is_no_longer_uncertain() {
         ("until quiet", "Transfer 7: was pending"),
     ] {
         let scene = scene_of(&format!("run commit/card\nat 0s submit transfer 7\nplay {until}"));
-        let transfers = scene.lanes.iter().position(|lane| lane.name == "transfers");
+        let transfers = scene.lanes.iter().position(|lane| lane.name == "service");
         let bars = scene.bars.iter().filter(|bar| Some(bar.lane.index()) == transfers);
         assert_eq!(bars.map(|bar| &bar.name).collect::<Vec<_>>(), [label]);
     }
@@ -103,7 +103,7 @@ fn a_transfer_that_is_done_is_no_longer_uncertain() {
 fn the_flag_of_a_transfer_that_was_aborted_late_names_the_missing_answer() {
     let blocked = "run commit/two-phase\nat 0s submit transfer 7\nplay 4 steps\ncrash transfers\nplay until quiet";
     let flag = |script: &str| scene_of(script).flags[0].name.clone();
-    assert_eq!(flag(blocked), "Law broken at step 60: transfer never settled.");
+    assert_eq!(flag(blocked), "Law broken at step 60: transfer never finished.");
     assert_eq!(
         flag(&format!("{blocked}\nrestart transfers\nplay until quiet")),
         "Law broken at step 60: the customer got no answer."

@@ -125,7 +125,7 @@ fn two_phase_commit_shows_its_votes_and_its_decision() {
                 "PREPARE for bank-north",
                 "PREPARE for bank-south",
             ],
-            &["Commit or abort?", "YES for transfers"],
+            &["Commit or abort?", "YES for coordinator"],
             &["votes 1/2"],
             &[
                 "phase 2, COMMIT",
@@ -211,6 +211,34 @@ fn a_partition_is_one_wall_between_its_groups() {
             }
         }
     }
+}
+
+#[test]
+fn a_phone_behind_a_partition_keeps_its_live_wires_clear_of_the_wall() {
+    let mut show = Show::lesson("answer-or-be-right");
+    let moment = show.at(show.run.len());
+    let cast = &show.survey.cast;
+    for layout in [DESKTOP, PHONE].map(|room| Layout::of(cast, room)) {
+        let [wall] = &moment.walls(&layout)[..] else { panic!("one wall") };
+        for name in ["gateway-a", "replica-a"] {
+            let wire =
+                layout.wire(cast.named("phone").unwrap(), cast.named(name).unwrap()).unwrap();
+            assert!(!moment.hides(wire, cast), "{name}");
+            assert!(!wall.lines.iter().any(|[from, to]| wire.is_crossed(*from, *to)), "{name}");
+        }
+    }
+    assert_eq!(moment.lone_cuts().len(), 4, "both ways between the phone and two replicas");
+}
+
+#[test]
+fn a_leader_that_is_cut_off_asks_in_vain_and_the_phone_says_so() {
+    let lesson = faultline_lessons::find("answer-or-be-right").unwrap();
+    let run = lesson.script.play_cure().unwrap().timeline;
+    let survey = StageNeeds::of(&run, Lang::En);
+    let mut show = Show { layout: Layout::of(&survey.cast, DESKTOP), run, survey };
+    show.plays(&[&["do I lead? for replica-b", "do I lead? for replica-c"]]);
+    let end = show.at(show.run.len());
+    assert!(show.told(&end).contains("balance?, no answer"), "{}", show.told(&end));
 }
 
 #[test]

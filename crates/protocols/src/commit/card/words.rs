@@ -10,7 +10,7 @@ use crate::settings::{Quantity, Range, Switch, choice, mistake};
 pub(super) const GLOSS: Text = Text::new(
     "The service asks for the charge, always with the same key, until it has an answer. Then it publishes an \
      event, and bob’s bank credits him.",
-    "支付服务用同一个幂等键反复请求扣款，直到得到结果；然后发出事件，由 bob 的银行入账。",
+    "转账服务用同一个幂等键反复请求扣款，直到得到结果；然后发出事件，由 bank-south 入账。",
 );
 
 pub(super) const SWITCHES: [Switch; 4] = [KEY, KEY_CHECK, EVENT, ON_TIMEOUT];
@@ -73,8 +73,8 @@ pub(super) const EVENT: Switch = Switch {
     name: "event",
     title: Text::new("Event", "事件"),
     gloss: Text::new(
-        "Where the event for bob’s bank waits until it is published.",
-        "通知 bob 的银行入账的事件，发送之前保存在哪里。",
+        "Where the event for bank-south waits until it is published.",
+        "通知 bank-south 入账的事件，发送之前保存在哪里。",
     ),
     values: &[
         choice(

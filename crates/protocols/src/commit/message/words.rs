@@ -10,9 +10,9 @@ use crate::entry::notes;
 use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
-    "The service debits alice in its database, and a message makes bob’s bank credit him. The broker holds that message \
+    "The service debits alice in its database, and a message makes bank-south credit bob. The broker holds that message \
      back until the debit has committed, as RocketMQ does.",
-    "转账服务在数据库里扣 alice 的款，再用一条消息通知 bob 的银行入账。和 RocketMQ 一样，扣款提交之后，broker 才投递这条消息。",
+    "转账服务在数据库里扣 alice 的款，再用一条消息通知 bank-south 给 bob 入账。和 RocketMQ 一样，扣款提交之后，broker 才投递这条消息。",
 );
 
 pub(super) const SWITCHES: [Switch; 4] = [SEND, CHECK_BACK, CONSUMER, IMMUNITY];
@@ -84,8 +84,8 @@ pub(super) const CONSUMER: Switch = Switch {
     name: "consumer",
     title: Text::new("Consumer", "消费者"),
     gloss: Text::new(
-        "Whether bob’s bank reads the transfer’s row before it credits him.",
-        "bob 的银行入账之前，是否先查询转账记录。",
+        "Whether bank-south reads the transfer’s row before it credits bob.",
+        "bank-south 入账之前，是否先查询转账记录。",
     ),
     values: &[
         choice(

@@ -172,7 +172,7 @@ impl Actor for Service {
     }
 
     fn card(&self, _: &Seen<'_, Self>) -> Card {
-        Card::default().role(phrase!("server", "服务器"))
+        Card::default()
     }
 
     fn machine(&self) -> Option<Machine> {

@@ -7,7 +7,7 @@ use crate::settings::{Switch, choice, mistake};
 pub(super) const GLOSS: Text = Text::new(
     "One local transaction debits alice and writes an event into a table, the outbox. A relay reads the table and \
      publishes the event, and bob’s bank credits him.",
-    "一个本地事务既扣 alice 的款，又把事件写入本地消息表。转发程序读取这张表并发送事件，由 bob 的银行入账。",
+    "一个本地事务既扣 alice 的款，又把事件写入本地消息表。转发程序读取这张表并发送事件，由 bank-south 入账。",
 );
 
 pub(super) const SWITCHES: [Switch; 1] = [RELAY];

@@ -89,6 +89,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         "各银行要么都提交，要么都不提交；多数协调者可用就能作出决定。",
     ),
 )
+.dialect(&super::dialect::VOTING)
 .weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Coordinator, "blocking")])
 .workloads(&[shows("acceptors 1", Law::EVERY_TRANSFER_IS_SETTLED)
     .under(&[Fault::Crash])

@@ -15,9 +15,9 @@ pub(super) const ACCEPTORS: Switch = Switch {
     name: "acceptors",
     title: Text::new("Coordinators", "协调者数量"),
     gloss: Text::new(
-        "How many nodes run the transfer service. Each is an acceptor of Paxos, and can become the leader. \
+        "How many coordinators there are. Each is an acceptor of Paxos, and can become the leader. \
          Progress needs a majority of them.",
-        "有多少个节点运行转账服务。每个节点都是 Paxos 的接受者，也都能成为领导者。多数节点正常，转账才能推进。",
+        "协调者的数量。每个协调者都是 Paxos 的接受者，也都能成为领导者。多数节点正常，转账才能推进。",
     ),
     values: &[
         choice("3", Text::new("three", "三个"), Text::new("One may die.", "允许一个崩溃。")),

@@ -6,7 +6,7 @@ use crate::entry::notes;
 use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
-    "The transfer service locks a row at every bank, then commits the first row, which decides for all. If \
+    "The service locks a row at every bank, then commits the first row, which decides for all. If \
      it dies, whoever meets one of its locks asks that row.",
     "转账服务先锁定各家银行的行，再提交第一行，整笔转账的结果由此确定。如果服务崩溃，之后遇到锁的人到第一行查看结果。",
 );

@@ -142,7 +142,7 @@ impl Law {
 }
 
 static DIALECT: Dialect = Dialect {
-    spoken_name: |_, node| (node == SERVICE).then_some(service::YOUR_CODE),
+    spoken_name: |_, node| (node == SERVICE).then(|| service::YOUR_CODE.into()),
     ..dialect::DIALECT
 };
 

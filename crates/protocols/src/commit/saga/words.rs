@@ -49,7 +49,7 @@ pub(super) const SAGA_LOG: Switch = Switch {
     title: Text::new("Saga log", "Saga 日志"),
     gloss: Text::new(
         "Where the service keeps how far the saga has come.",
-        "转账服务把 Saga 的进度记在哪里。",
+        "编排者把 Saga 的进度记在哪里。",
     ),
     values: &[
         choice(
@@ -120,8 +120,8 @@ pub(super) const COMPENSATION: Switch = Switch {
             "in-reverse",
             Text::new("In reverse order", "按相反顺序"),
             Text::new(
-                "As in DTM. While bob’s bank is down, alice waits for her money.",
-                "DTM 的做法。bob 的银行不恢复，alice 就拿不回钱。",
+                "As in DTM. While bank-south is down, alice waits for her money.",
+                "DTM 的做法。bank-south 不恢复，alice 就拿不回钱。",
             ),
         ),
         choice(

@@ -82,6 +82,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         "仅协调者宕机不会阻塞；但网络分区可能让转账只做一半。",
     ),
 )
+.dialect(&super::dialect::VOTING)
 .weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Coordinator, "blocking")])
 .workloads(&[shows("", Law::A_TRANSFER_IS_ATOMIC).under(&[Fault::Cut, Fault::Cut])])];
 

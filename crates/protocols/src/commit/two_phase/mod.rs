@@ -106,6 +106,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         "各银行要么都提交，要么都不提交；但协调者宕机可能造成阻塞。",
     ),
 )
+.dialect(&super::dialect::VOTING)
 .weaknesses(&[
     weakness(SpotFault::CrashForGood, Machine::Coordinator, "blocking"),
     weakness(SpotFault::Crash(Span::s(40)), Machine::Bank, "unlogged vote"),

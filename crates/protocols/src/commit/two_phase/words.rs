@@ -5,9 +5,8 @@ use crate::entry::notes;
 use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
-    "The transfer service asks every bank for a promise. Only when all have promised does it tell them to \
-     commit.",
-    "转账服务先让每家银行作出承诺；全部承诺后，才通知它们提交。",
+    "The coordinator asks every bank for its vote. Only when all have voted YES does it tell them to commit.",
+    "协调者先让每家银行投票；全票赞成后，才通知它们提交。",
 );
 
 pub(super) const SWITCHES: [Switch; 6] =

@@ -9,8 +9,8 @@ at 0s submit transfer 7
 when bank-south promises crash transfers 1s
 expect every_transfer_is_settled broken
 
-task If the job ends all it finds, pause Bob’s bank: the transfer is split.
-zh 恢复任务找到就结束，再让 Bob 的银行暂停：转账只做了一半。
+task If the job ends all it finds, pause bank-south: the transfer is split.
+zh 恢复任务找到就结束，再让 bank-south 暂停：转账只做了一半。
 run commit/xa
 set recovery ends-all
 at 0s submit transfer 7

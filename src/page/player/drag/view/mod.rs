@@ -111,7 +111,7 @@ impl HeldFault {
             }
             Some(spot) => labelled(
                 lang,
-                &run.world().names()[usize::from(spot.node)],
+                &narrate::shown_names(lang, run.world())[usize::from(spot.node)],
                 &spot_name(lang, run, spot),
             ),
             None if self.aim == FaultAim::Out => LET_GO.say(lang).into(),

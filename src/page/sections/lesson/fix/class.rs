@@ -194,7 +194,7 @@ impl RunScreen {
                 super::view::GOAL.say(lang),
                 &words::goal(lang, fix_it),
                 "\n",
-                &words::attack(lang, fix_it, false),
+                &words::attack(lang, setup, fix_it, false),
             ]
             .concat()
         });

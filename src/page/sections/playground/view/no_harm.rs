@@ -46,7 +46,7 @@ fn is_unharmed(run: &Timeline, list: &[Interference]) -> bool {
 /// Names the machines that the run leaves paused. Outside a lesson, each has a button that wakes it.
 fn wake_offer(run: &Run, lang: Lang) -> Option<Html> {
     let paused = narrate::still_paused(lang, &run.look())?;
-    let names = run.look().world().names();
+    let names = narrate::spoken_names(lang, run.look().world());
     let nodes = if run.lesson_state().is_none() { run.look().left_paused() } else { Vec::new() };
     let buttons = nodes.into_iter().map(|node| {
         let onclick = sender(move |_: MouseEvent| FreePlayMessage::Wake(node));
@@ -88,7 +88,8 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
         move || drop(timer)
     });
     let repeat = asked.as_ref().and(repeat.borrow().as_ref()).and_then(|event| {
-        let recognised = narrate::event_sentence(lang, &run.look().world().names(), event);
+        let recognised =
+            narrate::event_sentence(lang, &narrate::spoken_names(lang, run.look().world()), event);
         let is_news = reason.as_ref().is_none_or(|reason| reason.headline != recognised);
         is_news.then(|| html! { <p>{ fill(REPEATED.say(lang), &[recognised]) }</p> })
     });
@@ -97,7 +98,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
     let paused = wake_offer(run, lang);
     let place = use_in_sight((paused.is_some() || has_cure || slowed.is_some()).then_some(()));
     let slower = slowed.map(|Slowed { wire, list, law }| {
-        let names = run.look().world().names();
+        let names = narrate::spoken_names(lang, run.look().world());
         let (from, to) = (names[wire.from.index()].as_str(), names[wire.to.index()].as_str());
         let sentence = fill(
             SLOWER.say(lang),

@@ -8,8 +8,8 @@ use faultline_protocols::simulation::{Health, Simulation};
 
 use super::changes::items;
 use crate::Timeline;
-use crate::words::narrate::fragments::{list, name, spoken_names};
-use crate::words::narrate::{drift, news_of_run};
+use crate::words::narrate::fragments::{list, name};
+use crate::words::narrate::{drift, news_of_run, spoken_names};
 use crate::words::{Lang, Text, anomaly};
 
 /// Describes the law that the current step breaks, and what blocks the run. For an idle step, a liveness law that is

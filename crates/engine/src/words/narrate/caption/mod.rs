@@ -15,7 +15,8 @@ use faultline_kernel::text::labelled;
 use faultline_protocols::lock::event::GIVES_UP;
 use faultline_protocols::simulation::{Simulation, StepRecord};
 
-use super::fragments::{it, sentence, spoken_names, subject};
+use super::fragments::{it, sentence, subject};
+use super::names::spoken_names;
 use super::steps::{acting, event_clauses, ignored_clause, timer_clauses};
 use crate::Timeline;
 use crate::words::{Lang, say};

@@ -41,11 +41,12 @@ const MORE_UNDER_WAY: Text = Text::new("More messages under way: {}", "另有 {}
 
 /// Renders the run up to its current step as a Mermaid diagram. Uses the protocol's title if `title` is empty.
 pub fn mermaid(lang: Lang, run: &Timeline, title: &str) -> String {
-    let sequence = Sequence { lang, run, names: run.world().names(), broken: run.broken() };
+    let names = super::spoken_names(lang, run.world());
+    let sequence = Sequence { lang, run, names, broken: run.broken() };
     let entry = run.setup().entry;
     let title = if title.is_empty() { protocol_title(lang, entry.arena, entry.id) } else { title };
     let mut text = format!("sequenceDiagram\n    title {}\n", one_line(title));
-    for (node, name) in sequence.names.iter().enumerate() {
+    for (node, name) in super::shown_names(lang, run.world()).iter().enumerate() {
         text += &format!("    participant n{node} as {}\n", one_line(name));
     }
     for steps in sequence.steps().chunk_by(|one, next| one.is_none() && next.is_none()) {

@@ -152,7 +152,7 @@ fn Fixes(props: &FixesProps) -> Html {
             <div class="fix-head">
                 <h2 id="lesson-title">{ TITLE.say(lang) }</h2>
                 <p id="fix-goal">{ GOAL.say(lang) }<b>{ screen.explained(&words::goal(lang, fix_it)) }</b></p>
-                <details class="gloss"><summary>{ choose.say(lang) }</summary>{ words::attack(lang, fix_it, false) }</details>
+                <details class="gloss"><summary>{ choose.say(lang) }</summary>{ words::attack(lang, &setup, fix_it, false) }</details>
                 if !attempts.retired.is_empty() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
             </div>
             <button type="button" class="fix-back" onclick={on_press(FixMessage::Back)}>

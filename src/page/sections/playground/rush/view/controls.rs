@@ -85,9 +85,10 @@ pub(super) fn transport(Moment { rush, now, lang }: Moment) -> Html {
 
 pub(super) fn machines(Moment { rush, now, lang }: Moment, names: &[String]) -> Html {
     let machine = |name: &String| {
+        let shown = narrate::shown_name(lang, &rush.rows[0].row.world, name);
         let button = |text: String, message| {
             html! {
-                <button type="button" aria-label={labelled(lang, name, &text)} onclick={on_click(message)}>{ text }</button>
+                <button type="button" aria-label={labelled(lang, &shown, &text)} onclick={on_click(message)}>{ text }</button>
             }
         };
         let strike = |text: Text, harm, lasts| {
@@ -112,7 +113,7 @@ pub(super) fn machines(Moment { rush, now, lang }: Moment, names: &[String]) -> 
                 html! { <><span>{ state.say(lang) }</span>{ mend.map(|mend| button(end.say(lang).into(), mend)) }</> }
             }
         };
-        html! { <li class={outage.map(|_| "away")}><b>{ name.clone() }</b>{ buttons }</li> }
+        html! { <li class={outage.map(|_| "away")}><b>{ shown.clone() }</b>{ buttons }</li> }
     };
     html! {
         <ul class="rush-machines" aria-label={MACHINES.say(lang)}>{ for names.iter().map(machine) }</ul>

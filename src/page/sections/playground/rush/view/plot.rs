@@ -92,7 +92,7 @@ pub(super) fn Plot(props: &PlotProps) -> Html {
         row.faults.iter().filter(|fault| props.now.is_none_or(|now| fault.at <= now + Span::s(1)));
     let band = |fault: &Fault| {
         let (left, right) = (percent(fault.at), fault.ends().map_or(100.0, percent));
-        let text = words::fault(lang, fault);
+        let text = words::fault(lang, row, fault);
         html! {
             <svg x={format!("{left:.2}%")} width={format!("{:.2}%", (right - left).max(0.3))}>
                 <title>{ text.clone() }</title>
