@@ -324,6 +324,7 @@ impl OpenDraft {
         let (standing, id) = (cx.progress.drafts.setup(&draft), player.run_id(cx));
         if standing != self.standing && !self.is_aside(&cx.runs[id]) {
             switch_setup(player, cx, standing.clone(), Some(Rc::clone(&draft)));
+            self.brought = Some(course(&cx.runs[id].look()));
         }
         self.standing = standing;
         if std::mem::replace(&mut self.run, id) != id && !cx.runs[id].can_undo() {

@@ -115,6 +115,19 @@ fn a_step_in_a_second_tab_leaves_a_finished_draft_finished() {
 }
 
 #[test]
+fn a_draft_that_was_begun_again_stays_so_while_another_tab_shows_its_damage() {
+    let (browser, mut one, mut other) = two_drafts();
+    fix(&mut one, &[0]);
+    one.does(find(1));
+    one.does(PlayerMessage::ToEnd);
+    other.follow();
+    other.does(DraftMessage::Reset);
+    one.follow();
+    one.save();
+    assert_eq!(card(&browser.open()), (0, 0));
+}
+
+#[test]
 fn two_tabs_fix_one_mistake_each_while_neither_can_save() {
     let (browser, mut one, mut other) = two_drafts();
     browser.storage.is_full.set(true);
