@@ -13,6 +13,8 @@ const SCREENS = {
   "a small laptop": { width: 1366, height: 650 },
   "a projector": { width: 1280, height: 720 },
   "a phone": { width: 390, height: 664, touch: true },
+  "a small phone": { width: 360, height: 600, touch: true },
+  "a phone held sideways": { width: 740, height: 360, touch: true },
 };
 const TWO_HOURS = ["double-spend", "the-lock-that-expired", "how-two-phase-commit-works", "in-doubt-for-ever"];
 const MOST_SCREENS = 140;
@@ -25,7 +27,7 @@ async function inspect(name, how) {
   const found = [];
   let count = 0;
   async function look() {
-    const at = `${++count} ${new URL(page.url()).hash}`;
+    const at = `${++count} ${new URL(page.url()).hash.split("/with/")[0]}`;
     found.push(...(await page.evaluate(illegibleTexts)).map((flaw) => `${at} ${flaw}`));
     if (SHOTS) await page.screenshot({ path: join(SHOTS, `${name}-${how.width}-${how.language}-${count}.png`) });
   }
@@ -80,4 +82,20 @@ for (const [name, screen] of Object.entries(SCREENS)) {
       await finish(16);
     });
   }
+}
+
+for (const [width, height, path] of [
+  [740, 360, "#playground/queue/kafka/draft"],
+  [320, 568, "#playground/queue/kafka/draft"],
+  [1280, 800, "#learn/in-doubt-for-ever/damage"],
+]) {
+  test(`at ${width}x${height}, Why? has its figure, and no words over others`, async () => {
+    const { page, look, finish } = await inspect("why", { width, height, touch: width < 1000, path, ignores: ["computing"] });
+    for (const name of path.endsWith("draft") ? ["Hint", "Show me"] : []) await page.getByRole("button", { name, exact: true }).first().click();
+    await page.locator(".board.bad").waitFor();
+    await page.keyboard.press("w");
+    await page.locator(".why-open .why-words li").first().waitFor();
+    await look();
+    await finish(1);
+  });
 }

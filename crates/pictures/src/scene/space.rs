@@ -222,10 +222,12 @@ impl<'a> Space<'a> {
                 rooms.extend([-rise, rise].map(|down| Rect::around((x, y + down), 19.0, 19.0)));
             }
         }
+        let further = |room: &Rect| Rect { y: room.y + ROW.copysign(room.y - y), ..*room };
         let room = self
             .best(&rooms, &[Space::is_clear])
             .or_else(|| self.best(&[on], &[Space::has_room]))
             .or_else(|| self.best(&rooms, &[Space::is_free, Space::has_room]))
+            .or_else(|| self.best(&Vec::from_iter(rooms.iter().map(further)), &[Space::has_room]))
             .unwrap_or(on);
         self.texts.take(room.grown(APART));
         room.centre()

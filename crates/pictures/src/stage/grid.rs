@@ -170,7 +170,13 @@ impl GridDrawing {
         }
         if let Some((label, ..)) = rows.iter().find_map(|(_, row)| row.fact.as_ref()) {
             let above = (right - FACT / 2.0, area.y + HEAD - 8.0);
-            pen.text("s-quiet", plain(12.5).centred(), above, FACT, &phrase(lang, label));
+            pen.text(
+                "s-quiet",
+                plain(12.5).centred(),
+                above,
+                FACT + 2.0 * PADDING,
+                &phrase(lang, label),
+            );
         }
         pen.spoken.truncate(spoken);
 

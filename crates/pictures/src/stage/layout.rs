@@ -2,7 +2,8 @@
 //! The arrangement that can be drawn largest wins.
 //!
 //! The tiers and their direction are chosen once for a width of the stage, and stay the same across questions, faults
-//! and cures: see [`Layout::rearranged`]. A cluster has a [ring](super::ring) instead of tiers.
+//! and cures, as long as they can be read: see [`Layout::rearranged`].
+//! A cluster has a [ring](super::ring) instead of tiers.
 
 use faultline_kernel::NodeId;
 
@@ -325,7 +326,29 @@ impl Arrangement {
 impl Layout {
     /// Lays the machines out in a window of `room` pixels.
     pub fn of(cast: &Cast, room: Point) -> Layout {
-        Layout::legible(cast, &|cast| Layout::largest(cast, room))
+        Layout::legible(cast, &|cast| Layout::largest(cast, room)).or_in_more_tiers(cast, room)
+    }
+
+    /// Parts the machines of a kind, if their tier is too full to be read, and the window has room for a further tier.
+    fn or_in_more_tiers(self, cast: &Cast, room: Point) -> Layout {
+        if self.zoom >= LEAST_ZOOM || !self.ring.is_empty() {
+            return self;
+        }
+        let tiers = cast.tiers(false);
+        if tiers.len() <= self.tiers.len() {
+            return self;
+        }
+        let parted = Layout::legible(cast, &|cast| {
+            Layout::best(cast, &self.arrangements(cast, &tiers, room), room)
+        });
+        if parted.zoom >= LEAST_ZOOM { parted } else { self }
+    }
+
+    /// Lists the arrangements that have this layout's direction.
+    fn arrangements(&self, cast: &Cast, tiers: &Tiers, room: Point) -> Vec<Arrangement> {
+        let mut all = Arrangement::all(cast, tiers, room);
+        all.retain(|arrangement| arrangement.in_rows == self.in_rows);
+        all
     }
 
     fn largest(cast: &Cast, room: Point) -> Layout {
@@ -362,6 +385,7 @@ impl Layout {
 
     fn reshaped_if_better_by(&self, factor: f64, cast: &Cast, room: Point) -> Layout {
         Layout::legible(cast, &|cast| self.in_same_order(factor, cast, room))
+            .or_in_more_tiers(cast, room)
     }
 
     fn in_same_order(&self, factor: f64, cast: &Cast, room: Point) -> Layout {
@@ -370,8 +394,7 @@ impl Layout {
             1.. => return Layout::of_ring(cast, room, Some(self.shape)),
             0 => {}
         }
-        let mut all = Arrangement::all(cast, &cast.tiers_like(&self.tiers), room);
-        all.retain(|arrangement| arrangement.in_rows == self.in_rows);
+        let mut all = self.arrangements(cast, &cast.tiers_like(&self.tiers), room);
         let shape = |place: &CardAreas| (place.card.w, place.head.w);
         for arrangement in &mut all {
             let cards = arrangement.tiers.iter().flat_map(|tier| &tier.cards);

@@ -16,7 +16,7 @@ use super::majority::{Majority, MajorityDrawing};
 use super::needs::{StageNeeds, cards, claims};
 use super::past_faults::Past;
 use super::pen::{DANGER, WRONG};
-use super::{Layout, Wall, damage};
+use super::{Cast, Layout, Wall, Wire, damage};
 use crate::scene::claims::ClaimStatus;
 use crate::scene::labels::Rect;
 
@@ -137,6 +137,13 @@ impl StageState {
         self.partitions.iter().map(|it| Wall::of(layout, it)).collect()
     }
 
+    /// Tells whether a wire is left out while nothing travels on it. A customer with a cut wire shows all of its wires, so
+    /// that one sees whom it still reaches.
+    pub fn hides(&self, wire: &Wire, cast: &Cast) -> bool {
+        let is_cut = |end: &NodeId| self.cuts.iter().any(|(from, to)| [from, to].contains(&end));
+        wire.is_spoke && !wire.ends.iter().any(|end| cast.is_customer(*end) && is_cut(end))
+    }
+
     /// Lists the cuts that are not part of a partition.
     pub fn lone_cuts(&self) -> Vec<Cut> {
         let is_walled =
@@ -196,11 +203,12 @@ impl StageState {
         for envelope in &mail {
             survey.cast.connect(envelope.at.from, envelope.at.to);
         }
+        let partitions = Partition::among(&world.cuts(), &survey.cast.machines).into_iter();
         StageState {
             step,
             time: run.now(),
             nodes,
-            partitions: Partition::among(&world.cuts(), &survey.cast.machines),
+            partitions: partitions.map(|partition| survey.cast.walled(partition)).collect(),
             cuts: world.cuts(),
             slow_wires: run.slow_wires(),
             actor: run.index().node(step),

@@ -44,7 +44,7 @@ impl Cast {
     /// Lists the ways to sort the machines into tiers, the default first.
     /// Each alternative moves one machine two tiers nearer to the customer.
     pub(super) fn tierings(&self) -> Vec<Tiers> {
-        let plain = self.tiers();
+        let plain = self.tiers(true);
         let mut all = vec![plain.clone()];
         for (at, tier) in plain.iter().enumerate().skip(2) {
             for kin in tier.chunk_by(|one, other| self.kind(*one) == self.kind(*other)) {
@@ -107,7 +107,9 @@ impl Cast {
         all
     }
 
-    fn tiers(&self) -> Tiers {
+    /// Sorts the machines by their distance from the customer. With `keeps_kin`, the nearest machine of a kind takes all
+    /// of that kind into its tier.
+    pub(super) fn tiers(&self, keeps_kin: bool) -> Tiers {
         // A bank that customers contact directly goes in their tier, outside the system.
         let serves_phones =
             |node| self.nodes().any(|it| self.kind(it) == Machine::Phone && self.talks(it, node));
@@ -124,11 +126,13 @@ impl Cast {
             };
             let mut kinds: Vec<Machine> =
                 rest.iter().filter(is_near).map(|it| self.kind(*it)).collect();
+            let takes_kin = keeps_kin || kinds.is_empty();
             if kinds.is_empty() {
                 kinds.push(self.kind(first));
             }
-            let (mut tier, others): (Vec<_>, _) =
-                rest.iter().partition(|it| kinds.contains(&self.kind(**it)));
+            let (mut tier, others): (Vec<_>, _) = rest
+                .iter()
+                .partition(|node| is_near(node) || takes_kin && kinds.contains(&self.kind(**node)));
             // A node that talks to both other nodes goes between them.
             if let [a, b, c, ..] = tier[..]
                 && self.is_wired(a, c)

@@ -5,6 +5,7 @@ use faultline_kernel::{NodeId, sorted};
 use faultline_protocols::card::Machine;
 
 use super::layout::Layout;
+use super::needs::Cast;
 use super::pen::{FAULT, Figure, Pen, Point, Shape, coordinates};
 use super::wire::Wire;
 use crate::scene::labels::Rect;
@@ -56,6 +57,19 @@ impl Wall {
             pen.draw(paint, self.figure());
         }
         pen.shapes
+    }
+}
+
+impl Cast {
+    /// Returns the part of a partition that gets a wall. While some machine still reaches both sides of a ring, that is only
+    /// the ring, as a longer wall would cross its live wires. The other cuts get scissors.
+    pub(super) fn walled(&self, partition: Partition) -> Partition {
+        let (ring, mut groups) = (self.ring(), partition.0.clone());
+        if self.on_stage().iter().all(|node| groups.iter().any(|group| group.contains(node))) {
+            return partition;
+        }
+        groups.iter_mut().for_each(|group| group.retain(|node| ring.contains(node)));
+        Partition::of(groups, &self.machines).unwrap_or(partition)
     }
 }
 

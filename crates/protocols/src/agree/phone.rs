@@ -9,7 +9,7 @@ use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
 use super::wire::{Answer, Request};
 use super::{FIRST_REPLICA, Workload, call::READ, event};
 use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine};
+use crate::card::{Card, Item, Machine, Slip, Stamp};
 use crate::ledger::{Account, Cents, Read, Score};
 use crate::wording::{self, TimerWords};
 use crate::{Glance, Row};
@@ -106,9 +106,15 @@ impl Actor for Phone {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        let shown =
-            node.disk.shown.map(|(balance, _)| Item::amount(phrase!("shows", "显示"), balance));
-        Card::of([], shown)
+        let Screen { known, waits, shown, .. } = *node.disk;
+        // An answer to the latest read would have come with the largest balance heard of.
+        let answered = shown.map_or(Cents::default(), |(balance, known)| balance.max(known));
+        let unanswered = (waits.is_none() && answered < known).then(|| {
+            let (label, value) = (phrase!("balance?", "查余额"), phrase!("no answer", "没有响应"));
+            Item::Slip(Slip::new(label, value, Stamp::Refused))
+        });
+        let shown = shown.map(|(balance, _)| Item::amount(phrase!("shows", "显示"), balance));
+        Card::of([], shown.into_iter().chain(unanswered))
     }
 
     fn machine(&self) -> Option<Machine> {

@@ -189,7 +189,7 @@ fn wire(nth: usize, wire: &Wire, survey: &StageNeeds, frame: &Frame, next: Optio
     let directions = wire.directions();
     let (mut label, mut class) =
         (fill(words::WIRE.say(survey.lang), &names(directions[0])), "s-link".to_owned());
-    if wire.is_spoke {
+    if frame.picture.moment.hides(wire, &survey.cast) {
         class += " s-spoke";
     }
     let mut tips = Vec::new();

@@ -167,7 +167,7 @@ fn replayed(run: &Run, fix: &Fix, lang: Lang) -> Option<RunOutcome> {
 }
 
 /// Scrolls as little as possible to bring a card into sight, or its title if the whole card does not fit.
-fn show_whole(card: &NodeRef) {
+pub(crate) fn show_whole(card: &NodeRef) {
     let options = web_sys::ScrollIntoViewOptions::new();
     options.set_block(web_sys::ScrollLogicalPosition::Nearest);
     let card = card.cast::<web_sys::Element>();

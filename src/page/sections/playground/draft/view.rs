@@ -18,6 +18,7 @@ use crate::page::player::cx::PageCx;
 use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::player::run::Run;
 use crate::page::player::say::FIRST_DRAFT;
+use crate::page::questions::fixes::view::show_whole;
 use crate::page::questions::fixes::{has_just_applied_fix, has_just_applied_working_fix};
 use crate::page::sections::SectionCx;
 use crate::page::sections::playground::PlaygroundMessage;
@@ -285,11 +286,29 @@ fn not_found(
         false => (NOT_FOUND.say(lang), HINT, DraftMessage::Hint as fn(usize) -> DraftMessage),
     };
     html! {
-        <li class={classes!("not-found", is_hinted.then_some("hinted"))}>
+        <NotFoundRow {is_hinted}>
             <p>{ text.to_owned() }</p>
             if let Some(nth) = index { { button("link", label.say(lang), message(nth)) } }
-        </li>
+        </NotFoundRow>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct NotFoundProps {
+    is_hinted: bool,
+    children: Html,
+}
+
+/// Draws the row, and brings it into sight when its hint opens: on a phone it grows under the bar.
+#[component]
+fn NotFoundRow(NotFoundProps { is_hinted, children }: &NotFoundProps) -> Html {
+    let (row, was_hinted) = (use_node_ref(), use_mut_ref(|| *is_hinted));
+    use_effect_with((row.clone(), *is_hinted), move |(row, is_hinted)| {
+        if !was_hinted.replace(*is_hinted) && *is_hinted {
+            show_whole(row);
+        }
+    });
+    html! { <li class={classes!("not-found", is_hinted.then_some("hinted"))} ref={row}>{ children.clone() }</li> }
 }
 
 /// Draws the row of a mistake that was found or fixed before.
