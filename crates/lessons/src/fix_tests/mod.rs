@@ -64,6 +64,15 @@ fn is_pictured(ruling: &Ruling, lesson: &Script, fix_it: &FixIt, fix: &Fix) -> b
 }
 
 #[test]
+#[ignore = "thorough"]
+fn the_run_that_breaks_a_fix_has_no_request_that_it_does_not_need() {
+    let (script, fix_it) = lesson("the-half-message");
+    let ruling = Trial::of_offered(&script, &fix_it, &fix_it.fixes[0], false).finish();
+    let attack = ruling.breach().unwrap().script.to_string();
+    assert!(attack.contains("submit transfer 7") && !attack.contains("audit"), "{attack}");
+}
+
+#[test]
 fn every_fix_gets_the_answer_that_its_lesson_expects_and_ends_on_a_picture_of_it() {
     let mut wrong = Vec::new();
     for (id, (script, fix_it)) in sweep(all()) {

@@ -9,15 +9,19 @@ mod anchor;
 mod drafts;
 mod round_numbers;
 
+use faultline_kernel::Action;
 use faultline_protocols::ledger::{Law, Verdict};
 
 use super::reduce::reduce;
-use crate::run::instruction::{Move, Until};
+use crate::run::instruction::{Instruction, Move, Rule, Until};
 use crate::run::timeline::Timeline;
 use crate::script::{Expectation, Lined, Script};
 use drafts::{Item, Minimiser, items, keeping};
 
 pub use drafts::without;
+
+/// The most steps that a request is taken to add to a run.
+const MOST_REQUEST_STEPS: u32 = 24;
 
 #[derive(Clone, Debug)]
 pub struct Minimised {
@@ -45,6 +49,7 @@ pub(crate) fn minimise_among(script: &Script, law: Law, admits: RunFilter) -> Op
     search.anchor();
     search.round();
     search.leave_out();
+    search.leave_out_requests();
     let script = search.draft.script(&script.title.own, Expectation::Law(law, Verdict::Broken));
     Some(Minimised { script, thorough: search.thorough })
 }
@@ -81,6 +86,22 @@ impl Minimiser {
             self.breaks(&less)
         });
         self.draft = keeping(&self.draft, &kept);
+    }
+
+    /// Removes each further request that stays only because a manual instruction counts its steps, as in `play 23 steps`.
+    fn leave_out_requests(&mut self) {
+        let is_request =
+            |rule: &Rule| matches!(rule.instruction, Instruction::Do(Action::Command(_)));
+        for nth in (0..self.draft.rules.len()).rev() {
+            let mut less = self.draft.clone();
+            let [Move::Play(Until::Steps(steps)), _, ..] = less.moves[..] else { return };
+            if is_request(&less.rules.remove(nth)) && less.rules.iter().any(is_request) {
+                (steps.saturating_sub(MOST_REQUEST_STEPS)..steps).rev().any(|fewer| {
+                    less.moves[0] = Move::Play(Until::Steps(fewer));
+                    self.try_draft(less.clone())
+                });
+            }
+        }
     }
 }
 
