@@ -2,7 +2,7 @@
 //! laboratory finds out how few are needed. Or the reverse: the faults are given, and you cure what they break.
 
 use faultline_engine::script::judge;
-use faultline_engine::{By, Instruction, Timeline};
+use faultline_engine::{Instruction, RunFault, Timeline};
 use faultline_kernel::Action;
 use faultline_lessons::Lesson;
 use faultline_protocols::ledger::{Law, Verdict};
@@ -42,11 +42,7 @@ impl Challenge {
     /// Returns the score at the run's current step.
     pub(crate) fn standing(&self, run: &Timeline) -> Standing {
         let here = run.position();
-        let log = run.branch().log().iter().take(here);
-        let by_hand = log.filter(|entry| matches!(entry.by, By::Hand { .. }));
-        let faults = by_hand
-            .filter(|entry| !Instruction::Do(entry.step.action).is_harmless())
-            .count() as u32;
+        let faults = RunFault::all(run).iter().filter(|fault| fault.step <= here).count() as u32;
         let won = run.index().broken_at(self.law).filter(|step| *step as usize <= here);
         Standing { faults, won }
     }

@@ -133,9 +133,10 @@ impl Run {
         self.lesson_state()?.review_task()
     }
 
-    /// Tells whether this is a review's Break it, and takes a fault rather than another order of statements.
+    /// Tells whether this is a challenge or a review's Break it, and takes a fault rather than another order of statements.
     pub(crate) fn is_broken_by_faults(&self) -> bool {
-        self.review_task() == Some(ReviewTask::Break) && !self.look().world().interleaves()
+        (self.challenge.is_some() || self.review_task() == Some(ReviewTask::Break))
+            && !self.look().world().interleaves()
     }
 
     pub(crate) fn breaks_review(&self) -> bool {

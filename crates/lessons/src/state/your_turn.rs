@@ -1,7 +1,7 @@
 //! A page's `try`: the step that the learner makes by hand.
 
 use faultline_engine::run::news::is_fault_or_repair;
-use faultline_engine::script::TryKind;
+use faultline_engine::script::{TryKind, VariationUse};
 use faultline_engine::words::Lang;
 use faultline_engine::{By, Entry, Instruction};
 use faultline_kernel::{Action, NodeId, Span};
@@ -18,8 +18,19 @@ fn length(action: Action, lasts: Option<Span>) -> Span {
 }
 
 impl LessonState {
-    /// Returns the text of this page's `try`, if it has one.
+    /// Returns the text of this page's `try`, if it has one that the learner has yet to make.
     pub fn your_turn(&self, lang: Lang) -> Option<&str> {
+        self.scripted_try(lang).filter(|_| !self.repeats_win())
+    }
+
+    /// Tells whether this page's `try` asks for the fault or the order with which the learner has won the goal before it.
+    fn repeats_win(&self) -> bool {
+        self.goal_record.win.is_some()
+            && self.before_page(self.at, VariationUse::Goal).next().is_some()
+            && matches!(self.try_kind(), TryKind::Plain | TryKind::Hold)
+    }
+
+    fn scripted_try(&self, lang: Lang) -> Option<&str> {
         let part = self.part(self.at).filter(|it| !self.prologue && !it.exercise.is_empty())?;
         (!self.is_at_fix && self.interlude.is_none()).then(|| part.exercise.say(lang))
     }
@@ -45,6 +56,7 @@ impl LessonState {
     pub(super) fn awaits_gesture(&self) -> bool {
         !self.is_at_question
             && !self.is_holding
+            && !self.repeats_win()
             && self.own_try.is_none()
             && !self.wanted().1.is_empty()
             && self.is_on_its_way()
@@ -122,8 +134,8 @@ impl LessonState {
     pub(super) fn wanted(&self) -> (usize, &[Entry]) {
         let (run, here) = (self.narrated_run(), self.pages[self.at].step);
         let way = match self.pages.get(self.at + 1) {
-            Some(next) if next.run == run && self.your_turn(Lang::En).is_some() => self.rehearsals
-                [run]
+            Some(next) if next.run == run && self.scripted_try(Lang::En).is_some() => self
+                .rehearsals[run]
                 .timeline()
                 .branch()
                 .log()

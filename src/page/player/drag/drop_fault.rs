@@ -43,8 +43,9 @@ impl Player {
         } else {
             run.seek(step);
         }
-        // A run with another setup is no answer to a review, and a reload would not restore it there.
-        if self.run(cx).review_task().is_some() && run.setup() == self.run(cx).look().setup() {
+        // A run with another setup is no answer to a review or a challenge, and a reload would not restore it there.
+        let has_task = self.run(cx).review_task().is_some() || self.run(cx).challenge.is_some();
+        if has_task && run.setup() == self.run(cx).look().setup() {
             self.change(cx, |shown| *shown = run);
         } else {
             self.revise(cx, (run, lapses));

@@ -243,3 +243,16 @@ fn a_run_that_is_dropped_ends_as_it_was_shown() {
         }
     }
 }
+
+#[test]
+fn a_challenge_has_a_tray_and_a_cut_from_it_wins_as_one_fault() {
+    let mut page = State::new(Lang::En, true);
+    page.send(crate::page::sections::learn::LearnMessage::TakeChallenge("answer-or-be-right"));
+    take(&mut page, FaultSource::Tray(2));
+    let events = held(&page).baseline.run.index().events().to_vec();
+    let (appended, _) = events.iter().find(|(_, event)| event.verb.name == "appends").unwrap();
+    aim(&mut page, "replica-a", *appended as usize);
+    send(&mut page, DragMessage::Drop);
+    let standing = page.run().challenge.as_ref().unwrap().standing(&page.run().look());
+    assert!(standing.faults == 1 && standing.won.is_some(), "{standing:?}");
+}

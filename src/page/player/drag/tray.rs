@@ -20,7 +20,7 @@ pub(super) const TRAY: [SpotFault; 6] = [
     SpotFault::SecondRequest,
 ];
 
-/// The faults of Break it, which has a fixed workload.
+/// The faults of Break it and of a challenge, which have a fixed workload.
 const REVIEW_TRAY: [SpotFault; 6] =
     [TRAY[0], TRAY[1], TRAY[2], TRAY[3], TRAY[4], SpotFault::DuplicatedMessage];
 
@@ -30,7 +30,7 @@ fn of_draft(run: &Run) -> Option<&[SpotFault]> {
 
 /// Lists the faults of a run's tray.
 pub(super) fn faults(run: &Run) -> &[SpotFault] {
-    of_draft(run).unwrap_or(if run.review_task().is_some() { &REVIEW_TRAY } else { &TRAY })
+    of_draft(run).unwrap_or(if run.is_broken_by_faults() { &REVIEW_TRAY } else { &TRAY })
 }
 
 /// Gives a fault the length that its kind has in the protocol's suggestions, unless a draft has set it. If no suggestion
