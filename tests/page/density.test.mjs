@@ -112,11 +112,10 @@ function assertStill(screens) {
 /** Leaves out Fix it, and the screens on which the timeline has the stage's place or shares it. */
 const withBand = (screens) => screens.filter(({ isFixIt, hasStage }) => hasStage && !isFixIt);
 
-test("at 1440×900, a screen has at most 100 words and 22 controls, labels of 16 px, and the stage one size", async (t) => {
+test("at 1440×900, a screen has at most 50 words and 22 controls outside the picture, labels of 16 px, and the stage one size", async (t) => {
   const { screens, words, answered, controls, label } = await measureAll(t, { width: 1440, height: 900 });
   assertStill(withBand(screens));
-  assert(words <= 100 && controls <= 22 && label >= 16);
-  assert(answered <= 103, "with the answers, the median is over the budget already, and must not grow");
+  assert(words <= 50 && answered <= 60 && controls <= 22 && label >= 16);
 });
 
 test("presented at 1280×720, labels have 18 px", async (t) => {
@@ -135,12 +134,10 @@ test("on a small laptop and in Chinese, nothing is sliced or out of sight, and t
   assertStill(withBand(screens));
 });
 
-test("the Playground opens with at most 170 words, and its drafts with fewer than it had before them", async (t) => {
+test("the Playground opens with at most 125 words outside the picture, and its drafts with at most 100", async (t) => {
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#playground" });
-  // The words at 114ea0e7. Raft is the exception: it had 155 without a timeline, and must only not grow.
-  const before = { "lock/redis": 151, "commit/two-phase": 168, "agree/raft": 169, "wallet/two-refunds": 164, "checkout/webhooks": 156 };
-  for (const [protocol, wordsBefore] of Object.entries(before)) {
-    for (const [route, most] of [[`${protocol}/draft`, wordsBefore - 1], [protocol, 170]]) {
+  for (const protocol of ["lock/redis", "commit/two-phase", "agree/raft", "wallet/two-refunds", "checkout/webhooks"]) {
+    for (const [route, most] of [[`${protocol}/draft`, 100], [protocol, 125]]) {
       await page.evaluate((route) => (location.hash = `playground/${route}`), route);
       await page.locator(".playground").waitFor();
       const { words, controls } = await page.evaluate(density);

@@ -84,15 +84,19 @@ test("while a crash is held, the messages that it would prevent fade", async () 
   await close();
 });
 
-test("beside the stage the timeline has few labels, and pointing or zooming gives the others", async () => {
-  const { page, close } = await open("lock/redis");
+test("a long run lacks some labels, and pointing or zooming gives them", async () => {
+  const { page, close } = await open("agree/raft");
   for (const label of ["Hint", "Show me"]) await button(page, label).click();
-  const wires = page.locator(".diagram .diagram-wire");
-  assert((await wires.count()) <= 4);
-  await page.locator(".diagram-arrow", { hasText: /unpaid/ }).first().dispatchEvent("pointerover");
-  await expect(page.locator(".diagram-pointed")).toHaveText("unpaid");
+  /** Lists the drawn messages that have no label, by the code with which they are pressed. */
+  const unlabelled = () => page.evaluate(() => {
+    const codes = (part) => [...document.querySelectorAll(`.diagram .diagram-arrow ${part}`)].map((drawn) => drawn.closest("[data-press]").dataset.press);
+    return codes(".diagram-shaft").filter((code) => !codes(".diagram-wire").includes(code));
+  });
+  const before = await unlabelled();
+  await page.locator(`.diagram-arrow[data-press="${before[0]}"]`).dispatchEvent("pointerover");
+  await expect(page.locator(".diagram-pointed")).toHaveText("may I stand?");
   await button(page, "Zoom in").click();
-  assert((await wires.count()) > 6);
+  assert((await unlabelled()).length < before.length);
   await close();
 });
 

@@ -75,9 +75,6 @@ pub(super) fn label(space: &mut Space<'_>, phases: &[PhaseSteps]) -> Vec<Phase> 
     let plan = space.plan;
     let row = usize::from(!suffice(plan, phases));
     let headroom = plan.frame.lanes().next().map_or(0.0, |node| plan.frame.height_of(node));
-    if row > 0 && headroom < HEADROOM {
-        return Vec::new();
-    }
     let span = |&(_, first, last): &PhaseSteps| {
         (plan.track.x(first).max(plan.left()), plan.track.x(last).min(plan.right()))
     };
@@ -88,17 +85,21 @@ pub(super) fn label(space: &mut Space<'_>, phases: &[PhaseSteps]) -> Vec<Phase> 
     let are_whole = phases
         .iter()
         .all(|phase| has_room(phase) || phase.2 == plan.position && !plan.frame.is_narrow());
+    // Among the titles of key moments, half a name would not be recognised as a phase.
+    if row > 0 && (headroom < HEADROOM || !are_whole) {
+        return Vec::new();
+    }
     let place = |phase: &PhaseSteps| {
         let ((from, to), whole) = (span(phase), phase.0.say(plan.lang));
         let text = if are_whole { whole } else { whole.rsplit([':', '：']).next()?.trim_start() };
         let centred = Rect::around((from.midpoint(to), badges::ROWS[row]), wide(text), 14.0);
-        let room = [centred, Rect { x: from + 2.0, ..centred }, Rect { x: from + 12.0, ..centred }]
-            .into_iter()
-            .find(|room| {
-                let is_inside =
-                    from <= to && room.x >= plan.left() && room.x + room.w <= plan.right();
-                is_inside && space.texts.is_free(room) && space.shapes.is_free(room)
-            })?;
+        let rooms =
+            [centred, Rect { x: from + 2.0, ..centred }, Rect { x: from + 12.0, ..centred }];
+        let room = rooms.into_iter().find(|room| {
+            let is_inside = room.x >= plan.left() && room.x + room.w <= plan.right();
+            let is_free = space.texts.is_free(room) && space.shapes.is_free(room);
+            room.w <= to - from + 24.0 && is_inside && is_free
+        })?;
         Some(Phase { from, to, label: space.texts.write(text, room) })
     };
     phases.iter().filter_map(place).collect()
