@@ -42,7 +42,7 @@ use crate::page::player::run::Run;
 use crate::page::player::runs::RunId;
 use crate::page::player::{Player, scripts};
 use crate::page::questions::weak_spots::map_behind_undo;
-use crate::page::questions::why::{asked_why, long_run, toggle_why};
+use crate::page::questions::why::{OpenWhy, asked_why, long_run, toggle_why};
 use crate::page::sections::{Screens, SectionCx};
 use ending::DraftEnding;
 
@@ -323,6 +323,8 @@ impl OpenDraft {
     fn follow(&mut self, player: &mut Player, cx: &mut SectionCx, draft: Rc<FirstDraft>) {
         let (standing, id) = (cx.progress.drafts.setup(&draft), player.run_id(cx));
         if standing != self.standing && !self.is_aside(&cx.runs[id]) {
+            // The user has done nothing here, so what the run shows now is not their find.
+            player.close_panel::<OpenWhy>(cx);
             switch_setup(player, cx, standing.clone(), Some(Rc::clone(&draft)));
             self.brought = Some(course(&cx.runs[id].look()));
         }

@@ -119,7 +119,7 @@ fn a_draft_that_was_begun_again_stays_so_while_another_tab_shows_its_damage() {
     let (browser, mut one, mut other) = two_drafts();
     fix(&mut one, &[0]);
     one.does(find(1));
-    one.does(PlayerMessage::ToEnd);
+    one.does(DraftMessage::SeeWhy);
     other.follow();
     other.does(DraftMessage::Reset);
     one.follow();

@@ -33,7 +33,7 @@ fn facts(page: &State) -> BTreeSet<String> {
     let draft = faultline_lab::json::write(&page.cx.progress.drafts);
     let found = draft.split(r#"{"key":""#).skip(1).filter_map(|rest| rest.split('"').next());
     facts.extend(found.map(|key| format!("draft {key}")));
-    facts.extend(draft.contains("set fencing on").then(|| "draft fixed".into()));
+    facts.extend(draft.contains("fencing=on").then(|| "draft fixed".into()));
     let goals = faultline_lab::json::write(&page.cx.progress.goals);
     facts.extend(goals.contains(r#""win""#).then(|| "goal won".into()));
     facts.extend(page.cx.progress.followed.lessons.iter().map(|id| format!("follows {id}")));
