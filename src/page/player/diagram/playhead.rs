@@ -7,7 +7,7 @@ use faultline_engine::words::{Lang, Text};
 use faultline_lab::rivals::RunOutcome;
 use faultline_pictures::scene::labels::{Face, Label, Rect, width};
 use faultline_pictures::scene::wording::{ARRIVES_IN, MESSAGE, PAUSED, STEP_AT};
-use faultline_pictures::scene::{Frame, Lane, Scene, clock, duration};
+use faultline_pictures::scene::{Arrow, Frame, Lane, Scene, clock, duration};
 use faultline_protocols::simulation::Health;
 use yew::prelude::*;
 
@@ -176,6 +176,17 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps, can_fold: bool) -> Ht
     }
 }
 
+/// Finds a point on an arrow at which its handle covers no arrow's label.
+fn grip_on(arrow: &Arrow, scene: &Scene) -> (f64, f64) {
+    let labels = scene.arrows.iter().filter_map(|arrow| arrow.label.as_ref());
+    let is_free = |at: &(f64, f64)| {
+        !labels.clone().any(|label| label.room.overlaps(&Rect::around(*at, 14.0, 14.0)))
+    };
+    let usual = arrow.route.handle();
+    let others = (2..=18).rev().map(|twentieths| arrow.route.at(f64::from(twentieths) / 20.0));
+    [usual].into_iter().chain(others).find(is_free).unwrap_or(usual)
+}
+
 /// Draws a drag handle on each message that is in flight at the playhead.
 fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> Html {
     let run = props.run.look();
@@ -192,7 +203,7 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
         } else {
             arrow.name.clone()
         };
-        (arrow.number, arrow.route.handle(), arrow.colour, name)
+        (arrow.number, grip_on(arrow, scene), arrow.colour, name)
     });
     let open = scene.flights.iter().filter(|flight| {
         flight.is_drawn && flight.sent <= run.position() && run.position() <= scene.position
