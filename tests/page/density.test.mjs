@@ -134,10 +134,10 @@ test("on a small laptop and in Chinese, nothing is sliced or out of sight, and t
   assertStill(withBand(screens));
 });
 
-test("the Playground opens with at most 125 words outside the picture, and its drafts with at most 100", async (t) => {
+test("the Playground opens with at most 125 words outside the picture, and its drafts with at most 110", async (t) => {
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#playground" });
   for (const protocol of ["lock/redis", "commit/two-phase", "agree/raft", "wallet/two-refunds", "checkout/webhooks"]) {
-    for (const [route, most] of [[`${protocol}/draft`, 100], [protocol, 125]]) {
+    for (const [route, most] of [[`${protocol}/draft`, 110], [protocol, 125]]) {
       await page.evaluate((route) => (location.hash = `playground/${route}`), route);
       await page.locator(".playground").waitFor();
       const { words, controls } = await page.evaluate(density);

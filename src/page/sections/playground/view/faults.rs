@@ -38,6 +38,8 @@ const NO_FAULTS_YET: Text = Text::new(
     "None yet. Tap a machine, an envelope or a wire, then play on.",
     "还没有。点击机器、信封或连线，然后继续播放。",
 );
+const ASK_A_MESSAGE: Text =
+    Text::new("Press a message to see what it is for.", "点击一条消息，看看它的作用。");
 const MOST_LISTED: usize = 20;
 const MOST_NAMED: usize = 3;
 const MOST_DEPOSITS: usize = 3;
@@ -53,7 +55,8 @@ pub(crate) fn faults(player: &Player, cx: &PageCx) -> Html {
     let mut dropped = 0..older_deposits;
     own.retain(|(_, made)| !is_deposit(made) || dropped.next().is_none());
     if own.is_empty() && !player.run(cx).can_undo() && run.branch().parent.is_none() {
-        return html! { if player.run(cx).draft.is_none() { <p class="gloss stage-hint">{ HINT.say(lang) }</p> } };
+        let hint = if player.run(cx).draft.is_none() { HINT } else { ASK_A_MESSAGE };
+        return html! { <p class="gloss stage-hint">{ hint.say(lang) }</p> };
     }
     let (earlier, listed) = own.split_at(own.len().saturating_sub(MOST_LISTED));
     let unlisted = earlier.len() + older_deposits;
