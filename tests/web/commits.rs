@@ -24,7 +24,7 @@ async fn the_first_screen_offers_the_introduction_which_ends_on_the_figure_and_l
     let page = Page::open("#learn/in-doubt-for-ever").await;
     page.press(button("First, how it works")).await;
     page.has(heading("How two-phase commit works"));
-    page.paste("#learn/how-two-phase-commit-works/summary").await;
+    page.read_until(button("Next lesson")).await;
     page.has(part(".diagram-phase-name").named("Phase 2: decide"));
     assert_eq!(part(".diagram-wire").named("ACK").all().len(), 2);
     page.lacks(button("Zoom in"));

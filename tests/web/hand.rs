@@ -36,7 +36,7 @@ async fn a_crash_after_both_votes_blocks_two_phase_commit_until_it_is_dragged_ou
     let page = Page::open("#playground/commit/two-phase").await;
     page.pick_up(button("Take “Crash”")).await;
     page.slide("coordinator", "after both votes, before the decision").await;
-    drop_with(&page, "*doubt*").await;
+    drop_with(&page, "*blocked: waiting for a decision").await;
     page.pick_up(part(".faults [data-fault]")).await;
     page.move_onto(button("Explore")).await;
     page.says("Let go to remove it");
@@ -50,7 +50,7 @@ async fn a_try_that_is_delayed_beyond_its_cancel_freezes_the_money() {
     page.set("Empty rollback", "ignored").await;
     page.pick_up(button("Take “Delay”")).await;
     page.move_onto(part(".hand .diagram-wire").named("Try*")).await;
-    drop_with(&page, "*a bank still waits*").await;
+    drop_with(&page, "A bank is left waiting").await;
 }
 
 #[wasm_bindgen_test]
