@@ -378,8 +378,13 @@ impl Layout {
         self.reshaped_if_better_by(WORTH_RESHAPING_BRIEFLY, cast, room)
     }
 
-    /// Rearranges with the card shapes that suit `room` best, ignoring the current shapes.
+    /// Rearranges with the card shapes that suit `room` best, ignoring the current shapes. Machines of a kind that
+    /// were parted for lack of room join again.
     pub fn reshaped(&self, cast: &Cast, room: Point) -> Layout {
+        let parted = cast.tiers(false);
+        if parted.len() > cast.tiers(true).len() && cast.tiers_like(&self.tiers) == parted {
+            return Layout::of(cast, room);
+        }
         self.reshaped_if_better_by(1.0, cast, room)
     }
 

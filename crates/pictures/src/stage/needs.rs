@@ -183,6 +183,13 @@ impl StageNeeds {
         StageNeeds::filled(StageNeeds::blank(run, lang), run)
     }
 
+    /// Measures only the step at the run's playhead.
+    pub fn at_playhead(run: &Timeline, lang: Lang) -> StageNeeds {
+        let mut survey = StageNeeds::blank(run, lang);
+        super::StageState::of(run, &mut survey);
+        survey
+    }
+
     pub fn with_sql(run: &Timeline, lang: Lang) -> StageNeeds {
         StageNeeds::filled(StageNeeds { shows_sql: true, ..StageNeeds::blank(run, lang) }, run)
     }

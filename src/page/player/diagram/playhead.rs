@@ -176,9 +176,10 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps, can_fold: bool) -> Ht
     }
 }
 
-/// Finds a point on an arrow at which its handle covers no arrow's label.
+/// Finds a point on an arrow at which its handle covers no label.
 fn grip_on(arrow: &Arrow, scene: &Scene) -> (f64, f64) {
-    let labels = scene.arrows.iter().filter_map(|arrow| arrow.label.as_ref());
+    let of_arrows = scene.arrows.iter().map(|arrow| &arrow.label);
+    let labels = of_arrows.chain(scene.marks.iter().map(|mark| &mark.label)).flatten();
     let is_free = |at: &(f64, f64)| {
         !labels.clone().any(|label| label.room.overlaps(&Rect::around(*at, 14.0, 14.0)))
     };

@@ -129,7 +129,8 @@ impl FaultMenu<'_> {
                     is_timed: true,
                     ..self.choice(Icon::CLOCK, words::PAUSE_FOR, &duration(lasts), &[])
                 };
-                vec![crash, timed]
+                let endless = self.awaits_pause().then(|| self.endless_pause(node));
+                [crash].into_iter().chain(endless).chain([timed]).collect()
             }
             Some(Health::Paused) => {
                 vec![crash, one(Icon::RESUME, words::RESUME, Action::Resume(node))]
@@ -176,9 +177,6 @@ impl FaultMenu<'_> {
     /// because envelopes can cover a whole wire on a phone.
     fn for_lesson(&self, node: NodeId) -> Option<MenuChoice> {
         let action = match self.wanted()? {
-            Action::Pause(_) if self.run.look().world().health(node) == Some(Health::Up) => {
-                return Some(self.endless_pause(node));
-            }
             Action::Jump(_, jump) => Action::Jump(node, jump),
             Action::Skew(_, rate) => Action::Skew(node, rate),
             cut @ Action::Cut(from, to) if from == node => {

@@ -1,6 +1,7 @@
 //! Decides what the stage keeps from one run to the next, so that machines keep their places.
 
 use faultline_engine::words::Lang;
+use faultline_lessons::Side;
 use faultline_pictures::stage::StageNeeds;
 
 use crate::page::player::run::Run;
@@ -14,10 +15,16 @@ pub(super) fn survey(run: &Run, lang: Lang) -> StageNeeds {
         StageNeeds::with_sql(&now, lang)
     };
     if let Some(lesson_state) = run.lesson_state() {
-        for other in lesson_state.timelines().iter().filter(|other| !std::ptr::eq(*other, &*now)) {
+        let others = lesson_state.timelines().iter().filter(|other| !std::ptr::eq(*other, &*now));
+        for other in others {
             if other.world().names() == survey.cast.names {
                 survey.cast.include(&StageNeeds::of(other, lang).cast);
             }
+        }
+        // A survey looks only at the first steps of a long run, but the lesson shows its cure's end too.
+        let cured = lesson_state.rehearsed(Side::Cure);
+        if cured.world().names() == survey.cast.names {
+            survey.cast.include(&StageNeeds::at_playhead(cured, lang).cast);
         }
     }
     survey
