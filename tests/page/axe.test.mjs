@@ -88,7 +88,6 @@ const views = {
     await showLanes(page);
     await page.locator(".diagram-head").nth(1).click();
     await page.locator(".fault-menu button").first().click();
-    await page.locator("[name=explore]").click();
     await page.locator("[name=compare]").click();
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });
   },

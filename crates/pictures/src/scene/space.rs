@@ -222,12 +222,14 @@ impl<'a> Space<'a> {
                 rooms.extend([-rise, rise].map(|down| Rect::around((x, y + down), 19.0, 19.0)));
             }
         }
-        let further = |room: &Rect| Rect { y: room.y + ROW.copysign(room.y - y), ..*room };
+        // A narrow picture needs the further row for the labels of its arrows.
+        let further = rooms.iter().filter(|_| !self.plan.frame.is_narrow());
+        let further = further.map(|room| Rect { y: room.y + ROW.copysign(room.y - y), ..*room });
         let room = self
             .best(&rooms, &[Space::is_clear])
             .or_else(|| self.best(&[on], &[Space::has_room]))
             .or_else(|| self.best(&rooms, &[Space::is_free, Space::has_room]))
-            .or_else(|| self.best(&Vec::from_iter(rooms.iter().map(further)), &[Space::has_room]))
+            .or_else(|| self.best(&Vec::from_iter(further), &[Space::has_room]))
             .unwrap_or(on);
         self.texts.take(room.grown(APART));
         room.centre()
