@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use super::layers::{path, read, sources};
 
 /// The outermost types of a session, a progress file and a class file, and those that a type alias hides.
-const ROOTS: [&str; 4] = ["Record", "ProgressFile", "Room", "Stamp"];
+const ROOTS: [&str; 6] = ["Contents", "Record", "ProgressFile", "Saved", "Room", "Stamp"];
 
 /// A type that can be read from a file.
 struct Stored {

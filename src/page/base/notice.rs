@@ -76,28 +76,40 @@ pub enum Notice {
 
 /// A part of a saved session that is read independently. The numbers are run indices, from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
 pub enum Part {
     /// The list of the other parts.
+    #[serde(rename = "contents")]
     Contents,
+    #[serde(rename = "progress")]
     Progress,
+    #[serde(rename = "preferences")]
     Preferences,
+    #[serde(rename = "draft")]
     Draft,
     /// The text in the editor for Python.
+    #[serde(rename = "code")]
     Code,
     /// The text in the editor for SQL.
+    #[serde(rename = "sql")]
     Sql,
     /// A lesson that the user keeps.
+    #[serde(rename = "lesson")]
     Lesson,
     /// The results of a class.
+    #[serde(rename = "results")]
     Results,
     /// The user's own script that a run was opened from.
+    #[serde(rename = "script")]
     Script(usize),
+    #[serde(rename = "workspace")]
     Workspace,
+    #[serde(rename = "run")]
     Run(usize),
     /// A lesson's second run, which is not currently shown.
+    #[serde(rename = "other_side")]
     OtherSide(usize),
     /// Everything after the first corrupt field of a version 2 session.
+    #[serde(rename = "rest")]
     Rest,
 }
 

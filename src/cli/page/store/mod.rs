@@ -20,8 +20,11 @@ const REFRESH: Duration = Duration::from_secs(60);
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Saved<R = Room> {
+    #[serde(rename = "secret")]
     pub(super) secret: String,
+    #[serde(rename = "id")]
     pub(super) id: String,
+    #[serde(rename = "room")]
     pub(super) room: R,
 }
 
