@@ -28,7 +28,7 @@ pub(super) struct PressedMessage {
     at: InFlight,
     label: Phrase,
     wire: String,
-    /// What becomes of the message in the next step, if it was pressed as that step's arrow.
+    /// The message's fate in the next step, if it was pressed as that step's arrow.
     fate: Option<Fate>,
 }
 

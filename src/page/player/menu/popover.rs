@@ -70,7 +70,7 @@ fn place(menu: &HtmlElement, (x, y): (f64, f64)) {
 #[derive(Properties, PartialEq)]
 pub(super) struct PopoverProps {
     pub(super) title: String,
-    /// What a message is for, to be read out. A menu that has this draws its own heading in place of the title.
+    /// A message's purpose, for screen readers. A menu that has one draws its own heading in place of the title.
     #[prop_or_default]
     pub(super) description: Option<String>,
     /// The menu's anchor, or `None` if a caller of the library made the selection. The menu then
