@@ -14,6 +14,7 @@
 //! | `spots` | a map of weak spots | its marks, in batches |
 //! | `tracks` | the coloured tracks of a run's sliders | each track when it is finished |
 //! | `rivals` | the runs to compare with | their outcomes, one by one |
+//! | `alike` | the runs that one machine cannot tell apart | those runs, then the ones just ruled out |
 //! | `mermaid` | a run as a Mermaid diagram | the diagram, as plain text |
 //! | `advice` | the diagnosis and the cure of a user's program | plain text |
 //! | `why` | the explanation of a long run | the explanation |
@@ -22,6 +23,7 @@
 //! A [`Report`] holds a whole [`Sheet`](sheet::Sheet), with fields and buttons for the next ask. So the
 //! page draws sheets, and needs no code for any one such job.
 
+pub mod alike;
 pub mod ask;
 pub mod designs;
 pub mod experiment;

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::alike::{AlikeAsk, AlikeReport};
 use crate::ask::{Ask, Report};
 use crate::designs::DesignsAsk;
 use crate::fix::{FixAsk, FixReport};
@@ -31,6 +32,7 @@ pub enum Topic {
     Rush,
     Spots,
     Rivals,
+    Alike,
     /// A request for a table's page. It replaces the sheet's job, and is answered with sheets.
     Designs,
     /// A request for a Mermaid diagram. It is answered at once, and disturbs no job.
@@ -63,6 +65,7 @@ pub(crate) enum ToWorker {
     Rush(RushAsk),
     Spots(SpotsAsk),
     Rivals(RivalsAsk),
+    Alike(AlikeAsk),
     Designs(DesignsAsk),
     RunText(RunTextAsk),
 }
@@ -77,6 +80,7 @@ impl ToWorker {
             Topic::Rush => json::read(text).map(ToWorker::Rush),
             Topic::Spots => json::read(text).map(ToWorker::Spots),
             Topic::Rivals => json::read(text).map(ToWorker::Rivals),
+            Topic::Alike => json::read(text).map(ToWorker::Alike),
             Topic::Designs => json::read(text).map(ToWorker::Designs),
             Topic::Mermaid | Topic::Advice | Topic::Lesson | Topic::Why => {
                 json::read(text).map(ToWorker::RunText)
@@ -98,6 +102,7 @@ pub enum FromWorker {
     Rush(RushReport),
     Spots(SpotsReport),
     Rival(RivalReport),
+    Alike(AlikeReport),
 }
 
 impl FromWorker {
@@ -113,6 +118,7 @@ impl FromWorker {
             Topic::Rush => json::read(text).map(FromWorker::Rush),
             Topic::Spots => json::read(text).map(FromWorker::Spots),
             Topic::Rivals => json::read(text).map(FromWorker::Rival),
+            Topic::Alike => json::read(text).map(FromWorker::Alike),
             Topic::Designs | Topic::Mermaid | Topic::Advice | Topic::Lesson | Topic::Why => None,
         }
     }

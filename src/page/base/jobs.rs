@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use faultline_engine::words::Lang;
+use faultline_lab::alike::AlikeAsk;
 use faultline_lab::fix::FixAsk;
 use faultline_lab::message::{FromWorker, Topic};
 use faultline_lab::repair::RepairAsk;
@@ -111,6 +112,7 @@ fn stop_request(Job { topic, number }: Job) -> String {
         Topic::Tracks => TracksAsk::nothing(),
         Topic::Spots => SpotsAsk::nothing(),
         Topic::Rivals => RivalsAsk::write(0, Lang::En, String::new(), Vec::new()),
+        Topic::Alike => AlikeAsk::nothing(),
         _ => Ask {
             number: 0,
             lang: Lang::En,
