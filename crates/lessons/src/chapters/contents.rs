@@ -34,6 +34,11 @@ pub static CHAPTERS: &[Chapter] = &[
                 "超时后重试；幂等键",
             ),
             core(
+                "what-a-time-out-cannot-tell-you",
+                "Lost request or lost answer; the two generals",
+                "请求丢了还是响应丢了；两将军问题",
+            ),
+            core(
                 "how-an-online-payment-works",
                 "Order, provider, webhook, 200",
                 "下单、支付平台、回调、200",

@@ -21,7 +21,7 @@ fn screens(lesson: &Lesson) -> usize {
 
 #[test]
 fn the_learner_moves_on_one_screen_in_three_of_at_most_twelve() {
-    assert_eq!(core().count(), 30);
+    assert_eq!(core().count(), 31);
     for lesson in core() {
         let (mut lesson_state, mut moves) = (LessonState::new(Arc::clone(lesson)).unwrap(), 0);
         loop {

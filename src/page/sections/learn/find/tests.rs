@@ -92,6 +92,8 @@ fn lessons_are_found_by_the_names_of_the_field_and_by_their_texts() {
         ("写偏斜", "two-accounts-one-limit"),
         ("double charge", "did-the-charge-go-through"),
         ("timeout", "did-the-charge-go-through"),
+        ("two generals", "what-a-time-out-cannot-tell-you"),
+        ("两将军问题", "what-a-time-out-cannot-tell-you"),
         ("lock timeout", "the-lock-that-expired"),
         ("乐观锁", "how-transactions-work"),
         ("悲观锁", "how-transactions-work"),

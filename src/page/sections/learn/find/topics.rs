@@ -265,7 +265,16 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
     ),
     (
         "timeout, time out, timed out, 超时",
-        &["did-the-charge-go-through", "slow-is-not-dead", "paid-and-cancelled"],
+        &[
+            "did-the-charge-go-through",
+            "what-a-time-out-cannot-tell-you",
+            "slow-is-not-dead",
+            "paid-and-cancelled",
+        ],
+    ),
+    (
+        "two generals, coordinated attack, 两将军问题, 两将军, 两军问题, 两个将军",
+        &["what-a-time-out-cannot-tell-you"],
     ),
     (
         "duplicate order, order twice, 订单 重复, 重复下单, 重复提交",
