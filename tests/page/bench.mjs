@@ -4,6 +4,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { alikeRuns } from "./bench-alike.mjs";
 import { heldFault } from "./bench-drag.mjs";
 import { fixVerdicts, whyHeadlines } from "./bench-why.mjs";
 import { begin, breakTheLock, codeOf, doHomework, setLockExercise } from "./classroom.mjs";
@@ -457,7 +458,8 @@ async function repair(site) {
 const drag = (site) => heldFault(site, { row, at });
 const why = (site) => whyHeadlines(site, { row, at });
 const verdicts = (site) => fixVerdicts(site, { row, at });
-const PARTS = { drag, why, verdicts, visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, repair, rush: rushHour, spots: weakSpots, class: handIns, homework };
+const alike = (site) => alikeRuns(site, { row, at });
+const PARTS = { alike, drag, why, verdicts, visits: firstVisits, lighthouse: speedScores, frames: longRun, cluster: liveCluster, searches, fixes, repair, rush: rushHour, spots: weakSpots, class: handIns, homework };
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PARTS);
 if (!chosen.every((name) => name in PARTS)) throw new Error(`the parts are: ${Object.keys(PARTS).join(", ")}`);
 

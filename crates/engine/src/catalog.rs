@@ -1,12 +1,14 @@
 //! Finds the built-in protocols by name, and defines the setup that a run starts from.
 
-use faultline_kernel::Seed;
 use faultline_kernel::text::Text;
+use faultline_kernel::{Rng, Seed};
 use faultline_protocols::ledger::Law;
 use faultline_protocols::settings::Settings;
 use faultline_protocols::simulation::Simulation;
 
 pub use faultline_protocols::{ARENAS, Arena, Entry, Name};
+
+use crate::run::draws::Draws;
 
 /// Lists the built-in protocols.
 pub fn all() -> impl Iterator<Item = &'static Entry> {
@@ -45,12 +47,14 @@ pub struct Setup {
     pub settings: Settings,
     /// The source of the run's random draws, such as the latencies of messages.
     pub seed: Seed,
+    /// The steps that get another of the seed's draws than their own. Most runs have none.
+    pub draws: Draws,
 }
 
 impl Setup {
     /// Returns this setup with another protocol. Settings that the new protocol does not have are dropped.
     pub fn under(&self, entry: &'static Entry) -> Setup {
-        Setup { entry, settings: self.settings.under(entry.knobs), seed: self.seed }
+        Setup { entry, settings: self.settings.under(entry.knobs), ..self.clone() }
     }
 }
 
@@ -58,7 +62,7 @@ impl PartialEq for Setup {
     fn eq(&self, other: &Self) -> bool {
         (self.entry.arena, self.entry.id) == (other.entry.arena, other.entry.id)
             && self.settings == other.settings
-            && self.seed == other.seed
+            && (self.seed, &self.draws) == (other.seed, &other.draws)
     }
 }
 
@@ -67,7 +71,13 @@ impl Eq for Setup {}
 impl Setup {
     /// Sets up a protocol with default settings and seed 1.
     pub fn of(entry: &'static Entry) -> Setup {
-        Setup { entry, settings: Settings::defaults(entry.knobs), seed: Seed::Number(1) }
+        let settings = Settings::defaults(entry.knobs);
+        Setup { entry, settings, seed: Seed::Number(1), draws: Draws::default() }
+    }
+
+    /// Returns the random numbers of a step. Steps count from 1.
+    pub fn rng(&self, step: usize) -> Rng {
+        self.draws.rng(self.seed, step)
     }
 
     /// Lists the assumptions that a good result for this setup depends on.

@@ -1,12 +1,16 @@
 //! The runs that one machine cannot tell from the user's, as the page asks for them and gets them.
 
+use faultline_engine::explain::alike::Alike;
 use faultline_engine::words::Lang;
+use faultline_engine::words::narrate::alike as words;
+use faultline_engine::{Script, Timeline};
+use faultline_kernel::NodeId;
 use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
 use crate::ask::Shown;
-use crate::json;
 use crate::message::Topic;
+use crate::{json, runner};
 
 /// A request for the runs that look alike to a machine at the run's current step. It replaces the one before.
 #[derive(Serialize, Deserialize)]
@@ -19,12 +23,15 @@ pub struct AlikeAsk {
     number: u32,
     lang: Lang,
     run: Shown,
-    node: u8,
+    /// The machine's name in scripts.
+    node: String,
 }
 
 impl AlikeAsk {
-    pub fn new(number: u32, lang: Lang, run: Shown, node: faultline_kernel::NodeId) -> AlikeAsk {
-        let language = run.program_language();
+    pub fn new(number: u32, lang: Lang, run: Shown, node: NodeId) -> AlikeAsk {
+        let setup = Script::parse(&run.script).ok().map(|script| script.setup);
+        let language = setup.as_ref().and_then(|setup| setup.entry.knobs.language());
+        let name = setup.and_then(|setup| setup.open().names().into_iter().nth(node.index()));
         AlikeAsk {
             topic: Topic::Alike,
             needs_python: language == Some(Language::Python),
@@ -32,13 +39,13 @@ impl AlikeAsk {
             number,
             lang,
             run,
-            node: node.0,
+            node: name.unwrap_or_default(),
         }
     }
 
     /// Writes the request that stops the search.
     pub fn nothing() -> String {
-        AlikeAsk::new(0, Lang::En, Shown::default(), faultline_kernel::NodeId(0)).write()
+        AlikeAsk::new(0, Lang::En, Shown::default(), NodeId(0)).write()
     }
 
     pub fn write(&self) -> String {
@@ -81,4 +88,59 @@ pub struct AlikeReport {
     /// The sentence that says what was tried.
     pub tried: String,
     pub is_done: bool,
+}
+
+/// The work on a request: first the runs that look alike, then those that were just ruled out.
+#[derive(Default)]
+pub(crate) struct AlikeTask {
+    job: Option<(Timeline, NodeId, Lang)>,
+    report: AlikeReport,
+    has_runs: bool,
+}
+
+impl AlikeTask {
+    /// Begins the work. Returns the final report at once if the run cannot be replayed.
+    pub(crate) fn ask(&mut self, ask: &AlikeAsk) -> Option<String> {
+        let job = runner::replay(&ask.run.script).and_then(|mut run| {
+            run.seek(ask.run.step as usize);
+            let node = run.world().names().iter().position(|name| *name == ask.node)?;
+            Some((run, NodeId(node as u8), ask.lang))
+        });
+        let (number, is_done) = (ask.number, job.is_none());
+        let report = AlikeReport { topic: Topic::Alike, number, is_done, ..AlikeReport::default() };
+        *self = AlikeTask { job, report, has_runs: false };
+        (is_done && number > 0).then(|| json::write(&self.report))
+    }
+
+    pub(crate) fn is_busy(&self) -> bool {
+        self.job.is_some()
+    }
+
+    /// Makes the next of the two searches, and returns the report so far.
+    pub(crate) fn work(&mut self) -> Option<String> {
+        let (run, machine, lang) = self.job.as_ref()?;
+        let caption = |(fault, fact)| Caption { fault, fact };
+        if self.has_runs {
+            if let Some(before) = Alike::ruled_out(run, *machine) {
+                let by = words::ruled_out_by(*lang, run);
+                let say =
+                    |other| (caption(words::other_caption(*lang, &before, other)), by.clone());
+                self.report.ruled_out = before.others.iter().map(say).collect();
+            }
+            (self.job, self.report.is_done) = (None, true);
+        } else {
+            let alike = Alike::find(run, *machine);
+            let others = alike.others.iter().map(|other| OtherRun {
+                caption: caption(words::other_caption(*lang, &alike, other)),
+                script: Script::of(&other.run.until(other.run.len()), "").to_string(),
+                step: other.run.position() as u32,
+            });
+            self.report.others = others.collect();
+            self.report.own = caption(words::own_caption(*lang, &alike));
+            self.report.differs_later = alike.differs_later();
+            self.report.tried = words::tried(*lang, &alike);
+            self.has_runs = true;
+        }
+        Some(json::write(&self.report))
+    }
 }

@@ -1,6 +1,7 @@
 //! Explains a run by playing variations of it: why a law broke, which step decided that, and what would have prevented
 //! it.
 
+pub mod alike;
 pub mod compare;
 pub mod cures;
 pub mod guilt;

@@ -13,8 +13,10 @@ use faultline_protocols::simulation::{Simulation, StepRecord};
 use litemap::LiteMap;
 
 use super::director::Director;
+use super::draws::Draws;
 use super::index::{Index, UnderWay};
 use super::instruction::Instruction;
+use crate::catalog::Setup;
 
 /// The number of steps between snapshots. 100,000 steps keep about 1,500 worlds, and a seek replays at most 63 steps.
 /// `make bench` prints what that costs in time and memory.
@@ -79,6 +81,7 @@ pub struct Branch {
     /// The parent branch, and the step after which this branch forked from it.
     pub parent: Option<(BranchId, usize)>,
     seed: Seed,
+    draws: Draws,
     log: Vec<Entry>,
     /// The snapshots after steps 0, `STRIDE`, 2·`STRIDE` and so on.
     snapshots: Vec<Snapshot>,
@@ -94,12 +97,13 @@ pub struct Branch {
 }
 
 impl Branch {
-    pub(super) fn new(seed: Seed, world: &Simulation, director: Director) -> Branch {
+    pub(super) fn new(setup: &Setup, world: &Simulation, director: Director) -> Branch {
         let index = Index::new(world);
         Branch {
             name: String::new(),
             parent: None,
-            seed,
+            seed: setup.seed,
+            draws: setup.draws.clone(),
             log: Vec::new(),
             snapshots: vec![Snapshot::of(world, &index, &director)],
             index,
@@ -116,6 +120,7 @@ impl Branch {
             name: String::new(),
             parent: Some((id, step)),
             seed: self.seed,
+            draws: self.draws.clone(),
             log: self.log[..step].to_vec(),
             snapshots: self.snapshots[..=step / STRIDE].to_vec(),
             index: self.index.until(step, self.under_way(step), self.world(step).score()),
@@ -154,7 +159,7 @@ impl Branch {
     /// Advances `world` from its state after step `from` to its state after step `to`.
     pub fn replay(&self, world: &mut Simulation, from: usize, to: usize) {
         for number in from..to {
-            let rng = &mut self.seed.rng(number as u64);
+            let rng = &mut self.draws.rng(self.seed, number + 1);
             let applied = world.advance(&self.log[number].step, rng);
             debug_assert!(applied.is_ok(), "a step that was taken can be taken again");
         }
@@ -224,7 +229,7 @@ impl Branch {
         if !(KEPT_STRETCHES * STRIDE..self.len()).contains(&step) {
             return self.record(step);
         }
-        let rng = &mut self.seed.rng(step as u64 - 1);
+        let rng = &mut self.draws.rng(self.seed, step);
         self.world(step - 1).apply(&self.log[step - 1].step, rng).ok().map(Rc::new)
     }
 
@@ -252,7 +257,7 @@ impl Branch {
         });
         for at in first + block.records.len()..step.min(self.len()) {
             let RecordBlock { records, world, .. } = Rc::make_mut(&mut block);
-            let rng = &mut self.seed.rng(at as u64);
+            let rng = &mut self.draws.rng(self.seed, at + 1);
             let Ok(record) = world.apply(&self.log[at].step, rng) else { break };
             records.push(Rc::new(record));
         }

@@ -38,7 +38,7 @@ pub struct Director {
     waiting: Vec<(Rule, u32)>,
     /// The mid-step crashes that are waiting for their node to send messages.
     armed: Vec<(NodeId, Planned)>,
-    pub(super) slow: SlowWires,
+    pub(crate) slow: SlowWires,
 }
 
 impl Director {
@@ -137,7 +137,7 @@ impl Director {
 
     /// Schedules the restart of a node that crashed in the middle of the last step, if the crash has a duration. If
     /// several crashes are armed for the node, the latest one applies.
-    pub(super) fn schedule_restart(&mut self, crashed: Option<NodeId>, now: Span) {
+    pub(crate) fn schedule_restart(&mut self, crashed: Option<NodeId>, now: Span) {
         if let Some(nth) = self.armed.iter().rposition(|(node, _)| Some(*node) == crashed)
             && let (node, Planned { lasts: Some(lasts), line, .. }) = self.armed.remove(nth)
         {

@@ -27,7 +27,7 @@ impl Timeline {
     fn saves_after_sending(&self, step: usize) -> bool {
         let before = step - 1;
         let mut world = self.branch().world(before).world().clone();
-        let rng = &mut self.setup().seed.rng(before as u64);
+        let rng = &mut self.setup().rng(step);
         world
             .apply(&self.branch().log()[before].step, rng)
             .is_ok_and(|outcome| outcome.saves_after_sending)

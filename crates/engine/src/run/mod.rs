@@ -8,6 +8,7 @@
 
 pub mod branch;
 pub(crate) mod director;
+pub mod draws;
 pub(crate) mod index;
 pub mod instruction;
 pub mod news;

@@ -34,7 +34,7 @@ impl Slow {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct SlowWires {
+pub(crate) struct SlowWires {
     pub(super) wires: Vec<Slow>,
     /// The positions of the messages on slow wires that have already been delayed.
     delayed: Vec<InFlight>,
@@ -72,11 +72,11 @@ impl SlowWires {
     }
 
     /// Returns whether a step with `action` can change the state of the slow wires.
-    pub(super) fn is_concerned_by(&self, action: Action) -> bool {
+    pub(crate) fn is_concerned_by(&self, action: Action) -> bool {
         !self.wires.is_empty() || Slow::of(action).is_some()
     }
 
-    pub(super) fn follow(&mut self, record: &StepRecord) {
+    pub(crate) fn follow(&mut self, record: &StepRecord) {
         if let Some(slow) = Slow::of(record.step.action) {
             self.wires.retain(|wire| (wire.from, wire.to) != (slow.from, slow.to));
             if slow.by.is_zero() {

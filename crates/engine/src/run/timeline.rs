@@ -7,6 +7,7 @@ use faultline_protocols::simulation::{Simulation, StepRecord};
 
 use super::branch::{Branch, BranchId, By, Entry};
 use super::director::{Choice, Director};
+use super::draws::Draws;
 use super::index::{Index, UnderWay};
 use super::instruction::{Instruction, Move, Rule, Until};
 use super::slow::{Slow, SlowWires};
@@ -54,7 +55,7 @@ impl Timeline {
     /// Starts a run at step 0. The `rules` give their instructions as it plays.
     pub fn new(setup: Setup, rules: Vec<Rule>) -> Timeline {
         let world = setup.open();
-        let trunk = Branch::new(setup.seed, &world, Director::new(&rules));
+        let trunk = Branch::new(&setup, &world, Director::new(&rules));
         let (branches, current) = (vec![trunk], BranchId(0));
         Timeline {
             setup,
@@ -78,10 +79,11 @@ impl Timeline {
         let director = self.branch().director(step).into_owned();
         let mut director = director.undisturbed(self.index().time(step));
         director.slow = slow;
-        let trunk = Branch::new(seed, &world, director);
+        let setup = Setup { seed, draws: Draws::default(), ..self.setup.clone() };
+        let trunk = Branch::new(&setup, &world, director);
         Timeline {
             awaits_second_click: false,
-            setup: Setup { seed, ..self.setup.clone() },
+            setup,
             rules: Vec::new(),
             branches: vec![trunk],
             current: BranchId(0),
@@ -230,7 +232,7 @@ impl Timeline {
                 return None;
             };
             now = now + step.wait;
-            world.advance(&step, &mut self.setup.seed.rng(number as u64)).ok().map(|()| step)
+            world.advance(&step, &mut self.setup.rng(number + 1)).ok().map(|_| step)
         });
         recorded.chain(natural)
     }
@@ -461,7 +463,7 @@ impl Timeline {
     }
 
     fn take(&mut self, step: Step, by: By) -> Result<(), Refusal> {
-        let rng = &mut self.setup.seed.rng(self.position as u64);
+        let rng = &mut self.setup.rng(self.position + 1);
         let record = self.world.apply(&step, rng)?;
         let branch = &mut self.branches[self.current.0];
         branch.push(Entry { step, by }, record, &self.world);

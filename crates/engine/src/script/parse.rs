@@ -292,7 +292,7 @@ impl Reader {
                     _ if script.task.parts.iter().all(|part| part.text.is_empty()) => {
                         Err(words.fail(ErrorKind::Follows { line: "say" }))
                     }
-                    super::Show::Only(name) => {
+                    super::Show::Only(name) | super::Show::Alike(name) => {
                         vocabulary.node(&name).map(drop).map_err(|kind| words.fail(kind))
                     }
                     _ => Ok(()),
@@ -407,10 +407,14 @@ pub(super) fn setting_line(mut words: Words<'_>, setup: &mut Setup) -> Result<St
     let is_seed = words.take().is_some_and(|word| word.text == "seed");
     let name = if is_seed { "seed" } else { words.word(Want::Setting)?.text };
     let value = words.word(if is_seed { Want::Seed } else { Want::Value })?;
-    words.end()?;
     if is_seed {
         setup.seed = value.text.parse().map_err(|_| words.expected_back(Want::Seed))?;
+        while setup.draws.read(words.peek_text()).is_some() {
+            words.take();
+        }
+        words.end()?;
     } else {
+        words.end()?;
         let set = setup.settings.set(name, value.text);
         set.map_err(|why| words.fail_back(setting_error(why)))?;
     }

@@ -82,8 +82,9 @@ fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
     for setting in setup.settings.changed() {
         writeln!(f, "set {setting}")?;
     }
-    if setup.seed != Setup::of(setup.entry).seed {
-        writeln!(f, "seed {}", setup.seed)?;
+    let usual = Setup::of(setup.entry);
+    if (setup.seed, &setup.draws) != (usual.seed, &usual.draws) {
+        writeln!(f, "seed {}{}", setup.seed, setup.draws)?;
     }
     Ok(())
 }

@@ -12,8 +12,8 @@ const NOT_SERIAL: Text =
 /// Follows the statements of a run's first `steps` steps. Returns `None` for a run without SQL.
 pub fn up_to(run: &Timeline, steps: usize) -> Option<Transcript> {
     let (setup, start) = (run.setup(), run.branch().world(0));
-    let log = (0..).zip(run.branch().log()).take(steps);
-    let steps = log.map(|(nth, entry)| (entry.step, setup.seed.rng(nth)));
+    let log = (1..).zip(run.branch().log()).take(steps);
+    let steps = log.map(|(step, entry)| (entry.step, setup.rng(step)));
     Transcript::of(setup.entry, &setup.settings, start.world().clone(), steps)
 }
 

@@ -3,6 +3,7 @@
 use faultline_engine::words::Lang;
 
 use super::{Job, Trouble, Working, job_for, or};
+use crate::alike::AlikeTask;
 use crate::ask::{Ask, Command, Report};
 use crate::designs::Designs;
 use crate::fix::FixQueue;
@@ -33,6 +34,7 @@ pub(super) trait Task {
 /// Creates all tasks, the most urgent first. The user watches the map fill, while a sheet's search may take minutes.
 pub(super) fn by_priority() -> Vec<Box<dyn Task>> {
     vec![
+        Box::new(AlikeTask::default()),
         Box::new(RivalQueue::default()),
         Box::new(SpotsTask::default()),
         Box::new(TracksTask::default()),
@@ -43,6 +45,21 @@ pub(super) fn by_priority() -> Vec<Box<dyn Task>> {
         Box::new(FixTask::new(Topic::Draft)),
         Box::new(SheetTask::default()),
     ]
+}
+
+impl Task for AlikeTask {
+    fn receive(&mut self, message: &ToWorker) -> Option<String> {
+        let ToWorker::Alike(ask) = message else { return None };
+        self.ask(ask)
+    }
+
+    fn has_work(&self) -> bool {
+        self.is_busy()
+    }
+
+    fn run_slice(&mut self, _: &dyn Fn() -> f64) -> Option<String> {
+        self.work()
+    }
 }
 
 impl Task for RivalQueue {

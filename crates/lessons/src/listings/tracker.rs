@@ -102,7 +102,7 @@ impl Tracker {
         }
         let until = if self.listings.roles.is_empty() { 0 } else { until.min(log.len()) };
         for entry in log[..until].iter().skip(common).take(budget) {
-            let rng = &mut self.setup.seed.rng(self.log.len() as u64);
+            let rng = &mut self.setup.rng(self.log.len() + 1);
             self.log.push(*entry);
             let sql = self.observer.as_ref().map(|observer| (observer, self.world.clone()));
             if let Ok(record) = self.world.apply(&entry.step, rng) {

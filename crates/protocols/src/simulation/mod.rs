@@ -4,8 +4,8 @@ mod step_record;
 
 use faultline_kernel::text::Text;
 use faultline_kernel::{
-    Action, Delivery, Fingerprint, InFlight, Life, NodeId, NodeOf, Protocol, Rate, Refusal, Rng,
-    Span, Step,
+    Action, Delivery, Fingerprint, InFlight, Life, NodeId, NodeOf, Outcome, Protocol, Rate,
+    Refusal, Rng, Span, Step,
 };
 
 use crate::actor::{self, Cursor, Message, System, World};
@@ -157,8 +157,8 @@ impl Simulation {
     }
 
     /// Takes a step like [`Simulation::apply`], but is faster because it makes no record.
-    pub fn advance(&mut self, step: &Step, rng: &mut Rng) -> Result<(), Refusal> {
-        self.0.apply(step, rng).map(|_| ())
+    pub fn advance(&mut self, step: &Step, rng: &mut Rng) -> Result<Outcome<System>, Refusal> {
+        self.0.apply(step, rng)
     }
 
     /// Tells whether the nodes' statements may interleave: timers that are due together may fire in any order.

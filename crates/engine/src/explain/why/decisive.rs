@@ -17,7 +17,7 @@ pub(super) fn decisive(timeline: &Timeline, law: Law, step: u32) -> Vec<u32> {
     let mut changed: LiteMap<u64, Vec<u32>> = LiteMap::new();
     let entries = timeline.branch().log().iter().take(step as usize);
     for (number, entry) in (0..).zip(entries) {
-        let rng = &mut timeline.setup().seed.rng(number);
+        let rng = &mut timeline.setup().rng(number + 1);
         let taken = world.advance(&entry.step, rng);
         debug_assert!(taken.is_ok(), "a step that was taken can be taken again");
         let now = self::facts(&world, law);

@@ -3,6 +3,7 @@
 //! Nothing here depends on a lesson. Unknown names are printed unchanged, so that a new protocol can be described
 //! before its texts are written.
 
+pub mod alike;
 mod caption;
 mod caveats;
 #[cfg(test)]
@@ -20,6 +21,7 @@ mod one_message;
 mod protocols;
 mod refusals;
 mod scripts;
+mod seen;
 mod settings;
 mod steps;
 #[cfg(test)]
@@ -45,6 +47,7 @@ pub use protocols::protocol_title;
 pub(crate) use refusals::misfire_sentence;
 pub use refusals::refusal;
 pub use scripts::{halt, link_error, script_error, unmet};
+pub use seen::{Sighting, is_seen_by, sightings};
 pub use settings::{setting, setting_error, value};
 pub use steps::step_sentence;
 pub use undone::{undone, why_refused, why_undone};

@@ -1,0 +1,140 @@
+//! The facts in which two runs can differ: money, decisions, and who holds or leads. They come from scores and events.
+
+use faultline_kernel::{NodeId, sorted};
+use faultline_protocols::Role;
+use faultline_protocols::commit::event::{ABORTS, COMMITS};
+use faultline_protocols::ledger::{Booked, Cents, Claimed, PaymentId};
+use faultline_protocols::simulation::{Event, Simulation};
+
+use crate::Timeline;
+
+/// How much a fact matters, the most first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    Money,
+    Decision,
+    Holder,
+    Work,
+}
+
+/// A question about a run whose answer is a number. For most, that is 1 for yes and 0 for no.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Fact {
+    /// How often a node has booked this amount for a payment.
+    Booked(PaymentId, Cents),
+    /// A node's decision on a transfer: 1 to commit, and -1 to abort.
+    Decided(PaymentId),
+    /// Whether a node holds the lock.
+    Holds,
+    /// Whether a node regards itself as the leader.
+    Leads,
+    /// Whether a node has promised or reserved money, and waits for the decision.
+    Promised,
+    /// Whether a replica has stored a payment, decided or not.
+    Stores(PaymentId),
+    WorksOn(PaymentId),
+    /// Whether a node stores or caches this balance.
+    Shows(Cents),
+}
+
+/// The answers that are not 0, each for the node that it is about.
+pub(crate) struct Facts(Vec<(Fact, NodeId, i64)>);
+
+/// A fact with other answers in two runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Difference {
+    pub(crate) fact: Fact,
+    pub(crate) node: NodeId,
+    pub(crate) own: i64,
+    pub(crate) other: i64,
+}
+
+impl Difference {
+    pub(super) fn rank(&self) -> Rank {
+        match self.fact {
+            Fact::Booked(..) => Rank::Money,
+            Fact::Decided(_) => Rank::Decision,
+            Fact::Holds | Fact::Leads => Rank::Holder,
+            Fact::Promised | Fact::Stores(_) | Fact::WorksOn(_) | Fact::Shows(_) => Rank::Work,
+        }
+    }
+
+    /// Tells whether both say the same, if perhaps of different nodes, as of two replicas.
+    pub(super) fn is_like(&self, other: &Difference) -> bool {
+        (self.fact, self.other) == (other.fact, other.other)
+    }
+}
+
+impl Facts {
+    /// Collects the facts at a run's current step.
+    pub(crate) fn of_run(run: &Timeline) -> Facts {
+        let events = run.index().events_between(1, run.position()).iter();
+        Facts::of(run.world(), &mut events.map(|(_, event)| event))
+    }
+
+    pub(super) fn is_decision(event: &Event) -> bool {
+        [&COMMITS, &ABORTS].contains(&event.verb) && event.number("transfer").is_some()
+    }
+
+    pub(super) fn of(world: &Simulation, events: &mut dyn Iterator<Item = &Event>) -> Facts {
+        let (score, mut facts) = (world.score(), Facts(Vec::new()));
+        for payment in &score.books.payments {
+            for booking in payment.booked(Booked::Done) {
+                *facts.answer(Fact::Booked(payment.id, booking.amount), booking.at) += 1;
+            }
+            for booking in payment.bookings.iter().filter(|booking| booking.amount != Cents(0)) {
+                if world.role(booking.at) == Some(Role::Replica) {
+                    *facts.answer(Fact::Stores(payment.id), booking.at) = 1;
+                }
+            }
+        }
+        for event in events.filter(|event| Facts::is_decision(event)) {
+            let transfer = PaymentId(event.number("transfer").unwrap_or(0) as u32);
+            *facts.answer(Fact::Decided(transfer), event.node) =
+                if *event.verb == COMMITS { 1 } else { -1 };
+        }
+        for claim in &score.claims {
+            let (fact, node) = match claim.kind {
+                Claimed::Held | Claimed::OnRecord => (Fact::Holds, claim.whose),
+                Claimed::Leads(_) if claim.lane == claim.whose => (Fact::Leads, claim.lane),
+                Claimed::InDoubt | Claimed::Reserved => (Fact::Promised, claim.lane),
+                Claimed::WorksOn(task) if claim.lane == claim.whose => {
+                    (Fact::WorksOn(task), claim.lane)
+                }
+                Claimed::Shows(balance) => (Fact::Shows(balance), claim.lane),
+                _ => continue,
+            };
+            *facts.answer(fact, node) = 1;
+        }
+        facts
+    }
+
+    fn answer(&mut self, fact: Fact, node: NodeId) -> &mut i64 {
+        let known = self.0.iter().rposition(|known| (known.0, known.1) == (fact, node));
+        let at = known.unwrap_or_else(|| {
+            self.0.push((fact, node, 0));
+            self.0.len() - 1
+        });
+        &mut self.0[at].2
+    }
+
+    pub(crate) fn get(&self, fact: Fact, node: NodeId) -> i64 {
+        let known = self.0.iter().find(|known| (known.0, known.1) == (fact, node));
+        known.map_or(0, |known| known.2)
+    }
+
+    /// Lists how these facts differ from those of the user's `own` run, the weightiest first. Within a rank, what has
+    /// happened comes before what has not.
+    pub(super) fn differences(&self, own: &Facts) -> Vec<Difference> {
+        let lacking = own.0.iter().filter(|(fact, node, _)| self.get(*fact, *node) == 0);
+        let all = self.0.iter().chain(lacking).map(|&(fact, node, _)| Difference {
+            fact,
+            node,
+            own: own.get(fact, node),
+            other: self.get(fact, node),
+        });
+        let mut all = Vec::from_iter(all.filter(|difference| difference.own != difference.other));
+        sorted::sort_by_key(&mut all, |difference| difference.rank() as usize);
+        all
+    }
+}
