@@ -38,8 +38,8 @@ pub mod cache {
 /// What the stage shows of a node.
 pub mod card {
     pub use faultline_protocols::card::{
-        Backing, Card, Cell, Code, Item, LockRecord, LockState, Machine, PlanStep, Progress,
-        RecordKind, Slip, Stamp, StateBar, Table, TableRow, Tally,
+        Backing, Card, Cell, Code, Follower, Item, LockRecord, LockState, Machine, PlanStep,
+        Progress, RecordKind, Slip, Stamp, StateBar, Table, TableRow, Tally,
     };
 }
 

@@ -84,6 +84,8 @@ pub struct Card {
     /// The proposals that the node supports, or `None` if it is not a voter. There are at most two, such as one for
     /// each phase, in order. The stage outlines majorities.
     pub backs: Option<Vec<Backing>>,
+    /// What the node, as a leader, has in memory about its followers' logs. The stage marks it on those logs.
+    pub followers: Vec<Follower>,
     /// The items that a crash destroys.
     pub memory: Vec<Item>,
     /// The items that the node has on disk.
@@ -372,6 +374,17 @@ pub struct Cell {
     pub is_payment: bool,
     /// Whether this node knows that the entry is committed.
     pub is_committed: bool,
+}
+
+/// A leader's record of how far another node's log has come. The log itself may be further.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Follower {
+    /// The node that has the log.
+    pub node: NodeId,
+    /// The protocol's name for the last entry that the follower has acknowledged, and its index, or 0.
+    pub matched: (&'static str, u32),
+    /// The protocol's name for the entry that the leader sends next, and its index.
+    pub next: (&'static str, u32),
 }
 
 /// Votes that a node collects.

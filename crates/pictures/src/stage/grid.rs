@@ -4,7 +4,7 @@ use faultline_engine::Timeline;
 use faultline_engine::words::narrate::phrase;
 use faultline_engine::words::{Text, stage as words};
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::card::{Cell, Item};
+use faultline_protocols::card::{Cell, Follower, Item};
 use faultline_protocols::wording::Phrase;
 
 use super::content::Piece;
@@ -25,6 +25,8 @@ const HEAD: f64 = 39.0;
 const INITIALS: f64 = 28.0;
 const FACT: f64 = 58.0;
 const PADDING: f64 = 6.0;
+/// The height of the legend of a leader's marks.
+const FOOT: f64 = 15.0;
 /// The minimum and maximum distance between columns. `ROW` is the same for rows.
 const COLUMN: Point = (29.0, 84.0);
 const ROW: Point = (22.0, 42.0);
@@ -105,7 +107,8 @@ pub(super) fn sizes(cast: &Cast) -> (Point, Point) {
     }
     let rows = cast.ring().iter().filter(|node| cast.needs[node.index()].cells > 0).count() as f64;
     let beside = if rows > 0.0 { 2.0 * PADDING + INITIALS + fact_width(cast) } else { 0.0 };
-    let size = |cells: f64, row: f64| (beside + cells * rows.min(1.0), HEAD + PADDING + rows * row);
+    let around = HEAD + foot_height(cast) + PADDING;
+    let size = |cells: f64, row: f64| (beside + cells * rows.min(1.0), around + rows * row);
     (size(7.0 * COLUMN.0, ROW.0), size(13.0 * COLUMN.0, ROW.1))
 }
 
@@ -116,6 +119,22 @@ fn is_roomy(cell: Rect) -> bool {
 
 fn fact_width(cast: &Cast) -> f64 {
     if cast.needs.iter().any(|need| need.has_fact) { FACT } else { 0.0 }
+}
+
+fn foot_height(cast: &Cast) -> f64 {
+    if cast.needs.iter().any(|need| need.has_followers) { FOOT } else { 0.0 }
+}
+
+/// Names the leader's two marks, in a line that starts at `(x, y)`.
+fn explain_marks(pen: &mut Pen, follower: &Follower, (x, y): Point) {
+    let (font, spoken) = (pen.legible(plain(12.5)), pen.spoken.len());
+    let ((matched, _), (next, _)) = (follower.matched, follower.next);
+    let second = x + font.width(matched) + 22.0;
+    pen.matched_mark((x, y), 11.0);
+    pen.text("s-quiet", font, (x + 6.0, y), font.width(matched), matched);
+    pen.next_mark((second, y));
+    pen.text("s-quiet", font, (second + 10.0, y), font.width(next), next);
+    pen.spoken.truncate(spoken);
 }
 
 /// The grid at one moment.
@@ -148,7 +167,7 @@ impl GridDrawing {
         let columns = last.max(longest).clamp(3, ((w / COLUMN.0) as u32).max(3));
         let indexes = last.saturating_sub(columns) + 1..=last.max(columns);
         let apart = (w / f64::from(columns)).min(COLUMN.1);
-        let high = (area.h - HEAD - PADDING) / rows.len() as f64;
+        let high = (area.h - HEAD - foot_height(&survey.cast) - PADDING) / rows.len() as f64;
         let place = |index: u32, nth: usize| Rect {
             x: x + apart * f64::from(index - indexes.start()),
             y: area.y + HEAD + high * nth as f64,
@@ -207,6 +226,26 @@ impl GridDrawing {
             if let Some(fact) = &row.fact {
                 column.fact(fact, Rect { x: right - FACT, w: FACT, ..first });
             }
+            if let Some(follower) = moment.followers.iter().find(|follower| follower.node == node) {
+                let ((_, matched), (_, next)) = (follower.matched, follower.next);
+                let start_of = |index: u32| {
+                    let is_in_sight = (*indexes.start()..=indexes.end() + 1).contains(&index);
+                    is_in_sight.then(|| place(index, nth).x)
+                };
+                if let Some(x) = start_of(matched + 1) {
+                    pen.matched_mark((x - 1.5, y), first.h);
+                }
+                if let Some(x) = start_of(next) {
+                    // A cell's text may fill its width: the mark stands between two lines, or below one.
+                    pen.next_mark((x, if is_roomy(first) { y } else { y + 9.0 }));
+                }
+                for (name, index) in [follower.matched, follower.next] {
+                    pen.say(&format!("{name} {index}"));
+                }
+            }
+        }
+        if let Some(follower) = moment.followers.first() {
+            explain_marks(&mut pen, follower, (x, area.y + area.h - PADDING - FOOT / 2.0 + 1.0));
         }
         for shape in pen.shapes.iter_mut().filter(|shape| shape.colour == WRONG) {
             shape.colour = moment.alarm();

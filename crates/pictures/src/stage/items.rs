@@ -48,7 +48,7 @@ pub(super) struct Column<'a> {
 }
 
 /// Returns the letter that distinguishes a node from others of its kind: `replica-b` is B.
-pub(super) fn initial(name: &str) -> String {
+pub fn initial(name: &str) -> String {
     name.rsplit('-')
         .next()
         .and_then(|last| last.chars().next())

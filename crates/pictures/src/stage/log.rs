@@ -5,7 +5,7 @@ use faultline_engine::words::stage as words;
 use faultline_protocols::card::Cell;
 
 use super::items::{Column, GAP, LINE};
-use super::pen::{WRONG, bold, plain};
+use super::pen::{INHERITED, Pen, Point, WRONG, around, bold, plain};
 use crate::scene::labels::Rect;
 
 /// The most cells on a card. A longer log shows only its last entries.
@@ -89,6 +89,21 @@ impl Column<'_> {
             self.pen.disc("s-coin", (place.x + place.w - 3.0, place.y + 2.5), 4.5);
         }
         if cell.is_committed { "s-on" } else { "s-own" }
+    }
+}
+
+/// A leader's marks on a follower's log. Both stand between two cells, so they need no room.
+impl Pen {
+    /// Draws the bar that follows the last acknowledged entry.
+    pub(super) fn matched_mark(&mut self, centre: Point, height: f64) {
+        self.colour = INHERITED;
+        self.rect("s-ink", around(centre, 3.0, height), 1.0);
+    }
+
+    /// Draws the arrowhead that points into the entry to be sent next.
+    pub(super) fn next_mark(&mut self, (x, y): Point) {
+        self.colour = INHERITED;
+        self.polygon("s-ink s-rimmed", &[(x, y - 4.5), (x + 7.0, y), (x, y + 4.5)]);
     }
 }
 

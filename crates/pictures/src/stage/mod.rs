@@ -42,6 +42,7 @@ pub use card::{CardDrawing, deadlock};
 pub use close_up::{CloseUp, CloseUpDrawing};
 pub use grid::GridDrawing;
 pub use icon::Icon;
+pub use items::initial;
 pub use layout::Layout;
 pub use mail::{Delivery, Envelope};
 pub use majority::MajorityDrawing;

@@ -44,6 +44,8 @@ pub(super) struct Need {
     pub(super) takes_part: bool,
     /// Whether the grid shows a fact beside the node's log.
     pub(super) has_fact: bool,
+    /// Whether the node leads, and has its followers' logs marked.
+    pub(super) has_followers: bool,
     /// Whether the node's log has a payment or more than two entries, and so more than new leaders' first entries.
     pub(super) has_entries: bool,
     /// Whether the card shows a statement, whose button always needs its room.
@@ -260,7 +262,7 @@ impl StageNeeds {
                 let readings = self.readings(run, step, node, card);
                 let memory = content::memory(node, card, readings, &claims, &locking, self);
                 let mut disk = content::disk(card, None);
-                self.take_row(node, &mut disk);
+                self.take_row(node, card, &mut disk);
                 self.measure(node, world.health(node), [&memory, &disk]);
             }
         }
@@ -282,13 +284,19 @@ impl StageNeeds {
     }
 
     /// Takes a replica's log from its disk, and makes room for it in the grid.
-    pub(super) fn take_row(&mut self, node: NodeId, disk: &mut Vec<Piece>) -> Option<Row> {
+    pub(super) fn take_row(
+        &mut self,
+        node: NodeId,
+        card: &Card,
+        disk: &mut Vec<Piece>,
+    ) -> Option<Row> {
         let row = (self.has_grid && self.cast.kind(node) == Machine::Replica)
             .then(|| Row::take(disk))??;
         let need = &mut self.cast.needs[node.index()];
         need.cells = need.cells.max((row.last() as usize).clamp(1, MOST_CELLS));
         need.has_entries |= row.last() > 2 || row.cells.iter().any(|cell| cell.is_payment);
         need.has_fact |= row.fact.is_some();
+        need.has_followers |= !card.followers.is_empty();
         Some(row)
     }
 

@@ -4,7 +4,7 @@ use faultline_engine::Timeline;
 use faultline_engine::run::partition::{Cut, Partition};
 use faultline_engine::run::slow::Slow;
 use faultline_kernel::{Action, Jump, NodeId, Rate, Span};
-use faultline_protocols::card::{Card, Item, Machine};
+use faultline_protocols::card::{Card, Follower, Item, Machine};
 use faultline_protocols::damage::Mark;
 use faultline_protocols::simulation::{Health, TimerView};
 use faultline_protocols::wording::Phrase;
@@ -37,6 +37,8 @@ pub struct StageState {
     /// The amber label of one card: the cause of the damage, or else the waste.
     pub(super) warning: Option<(NodeId, Phrase)>,
     pub(super) majorities: Vec<Majority>,
+    /// The newest leader's record of the other logs.
+    pub(super) followers: Vec<Follower>,
     pub past: Past,
 }
 
@@ -157,6 +159,13 @@ impl StageState {
         let (cards, claims) = (cards(world), claims(run.index(), step));
         let (locking, clocks) = (content::locking(&cards), clocks(run, cards.len()));
         let majorities = Majority::all(run, &cards, survey);
+        let is_newest = |node: NodeId| {
+            claims.iter().any(|(of, whose, says)| {
+                [*of, *whose] == [node; 2] && matches!(says, ClaimStatus::Leads(_))
+            })
+        };
+        let leader = (0..).map(NodeId).zip(&cards).find(|(node, _)| is_newest(*node));
+        let followers = leader.map(|(_, card)| card.followers.clone()).unwrap_or_default();
         let state = |(node, mut card): (NodeId, Card)| {
             count(run, node, &mut card);
             let health = world.health(node).unwrap_or(Health::Down);
@@ -172,7 +181,7 @@ impl StageState {
                 }
             };
             let mut disk = content::disk(&card, world.durable_card(node).as_ref());
-            let mut row = survey.take_row(node, &mut disk);
+            let mut row = survey.take_row(node, &card, &mut disk);
             row.iter_mut().for_each(|row| row.recall(run, node));
             survey.measure(node, Some(health), [&memory, &disk]);
             // Show no timer for a lease, which has its own ring, or for a server, whose timers only clean up.
@@ -215,6 +224,7 @@ impl StageState {
             waits: locking.waits,
             mail,
             majorities,
+            followers,
             marks,
             warning: damage::cause(run, &survey.cast.machines)
                 .or_else(|| run.waste(step).map(|waste| (waste.node, waste.text))),

@@ -44,6 +44,7 @@ impl StageState {
         self.partitions.clear();
         self.waits.clear();
         self.majorities.clear();
+        self.followers.clear();
         self.marks.clear();
         self.warning = None;
         self.past = Past::default();

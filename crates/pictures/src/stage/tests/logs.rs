@@ -26,6 +26,22 @@ fn a_candidate_votes_for_itself_and_counts_out_of_all_replicas() {
     .plays(&[&["replica-a, candidate, term 1, votes 1/5", "replica-a, voted for, replica-a"]]);
 }
 
+#[test]
+fn the_leader_marks_how_far_it_believes_each_log_has_come() {
+    let script =
+        "run agree/raft\nplay 100ms\ncrash replica-c\nsubmit deposit at replica-a\nplay 50ms";
+    let mut show = Show::of(&format!("{script}\ncrash replica-a"), Lang::En, DESKTOP);
+    let [led, leaderless] = [1, 0].map(|back| {
+        let moment = show.at(show.run.len() - back);
+        show.grid(&moment).unwrap().spoken
+    });
+    let (_, followers) = led.split_once("replica-b").unwrap();
+    let (up, down) = followers.split_once("replica-c").unwrap();
+    assert!(up.contains("matchIndex 2, nextIndex 3"), "{led}");
+    assert!(down.contains("matchIndex 1, nextIndex 2"), "{led}");
+    assert!(!leaderless.contains("Index"), "{leaderless}");
+}
+
 /// Lists the left edges of a grid's cells, row by row from the top.
 fn cells(grid: &GridDrawing) -> Vec<Vec<i32>> {
     let mut rows = std::collections::BTreeMap::<i32, Vec<i32>>::new();

@@ -14,7 +14,7 @@ use crate::agree::words::{
     BALANCE, CANDIDATE, LEADER, election_timeout, follower_silent, heartbeat, leader_silent,
 };
 use crate::agree::{AMOUNT, Workload, deposits, event, items};
-use crate::card::{Card, Cell, Item};
+use crate::card::{Card, Cell, Follower, Item};
 use crate::ledger::{Cents, Claim, Claimed, Score};
 use crate::wording::{Phrase, Timed, TimerWords};
 use crate::{Glance, Row};
@@ -57,6 +57,19 @@ pub struct Leading {
     pub successor: Option<NodeId>,
     /// The new server that is catching up before it joins.
     pub learner: Option<Learner>,
+}
+
+impl Leading {
+    /// Lists the progress of the followers and of the learner, under the names of figure 2.
+    fn shown_followers(&self) -> Vec<Follower> {
+        let learner = self.learner.iter().map(|learner| (&learner.server, &learner.progress));
+        let shown = |(node, progress): (&NodeId, &Progress)| Follower {
+            node: *node,
+            matched: ("matchIndex", progress.match_index as u32),
+            next: ("nextIndex", progress.next_index as u32),
+        };
+        self.followers.iter().chain(learner).map(shown).collect()
+    }
 }
 
 /// The leader's view of another server's log.
@@ -300,7 +313,11 @@ impl Actor for Server {
         };
         let mut disk = vec![Item::Log(compacted.chain(cells).collect())];
         disk.extend(voted_for.map(|to| Item::fact(phrase!("voted for", "投票给"), replica(to))));
-        Card { role: role.map(Phrase::from), ..Card::of(tally, disk) }
+        let followers = match node.memory.map(|me| &me.part) {
+            Some(Part::Leader(leading)) => leading.shown_followers(),
+            _ => Vec::new(),
+        };
+        Card { role: role.map(Phrase::from), followers, ..Card::of(tally, disk) }
             .status(TERM.with([current_term.into()]))
     }
 }
