@@ -102,7 +102,7 @@ test("after the first load the page works without a network, rules' sources and 
   await context.setOffline(true);
   await page.reload();
   await expect(page.getByRole("button", { name: "Stop playing" })).toHaveCount(0);
-  await tool(page, "Node");
+  await tool(page, "Machines");
   const show = page.getByRole("button", { name: /Show it in the protocol/ });
   await assertSteps(page);
   while (!(await show.isVisible())) await assertSteps(page); // not every step is one of a rule
@@ -131,7 +131,7 @@ test("on the first visit, too, the rules' sources are there once the page is kep
   const page = await visit(context);
   server.stop();
   await context.setOffline(true);
-  await tool(page, "Node");
+  await tool(page, "Machines");
   await page.getByRole("button", { name: /Show it in the protocol/ }).click();
   await page.locator(".rule pre").waitFor();
   await context.close();

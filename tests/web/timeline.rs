@@ -42,8 +42,8 @@ async fn an_arrow_says_what_it_changed_and_can_be_lost_after_all() {
     page.keys(&["Home"]).await;
     page.press(label("charge")).await;
     page.keys(&["Escape"]).await;
-    page.use_tool("Node").await;
-    page.has(part(".node .changed").named("account of alice*500.00*→*400.00*"));
+    page.use_tool("Machines").await;
+    page.has(part(".machines .changed").named("account of alice*500.00*→*400.00*"));
     page.select(on_timeline("Step 30, *")).await;
     page.press(in_menu("Lose")).await;
     page.has(label("“charge” lost"));

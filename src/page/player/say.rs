@@ -220,8 +220,8 @@ const NOTHING_FURTHER: Text = Text::new(
     "在这个方向上，所选节点没有更多事件。",
 );
 const SELECT_FIRST: Text = Text::new(
-    "Select a node first: click its lane, or choose it under Inspect › Node.",
-    "请先选择节点：点击泳道，或在“查看详情 › 节点”中选择。",
+    "Select a node first: click its card or its lane.",
+    "请先选择节点：点击它的卡片或泳道。",
 );
 const NO_LAB: Text = Text::new(
     "The program for this could not be loaded, or ran out of memory. Check the connection and press the button again, or narrow the search. Your run is not affected.",

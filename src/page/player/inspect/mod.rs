@@ -1,7 +1,8 @@
 //! Inspect: one drawer beside the run, with a tab for each kind of detail.
 
-pub(crate) mod node;
+pub(crate) mod machines;
 pub(crate) mod ring;
+mod rows;
 pub(crate) mod rule;
 pub(crate) mod sources;
 pub(crate) mod tokens;
@@ -14,7 +15,8 @@ use super::Player;
 use super::cx::PageCx;
 use super::view::laws::LAWS;
 use super::view::steps::STEPS;
-use node::NODE;
+use crate::page::base::choices::DisplayMode;
+use machines::MACHINES;
 
 pub(crate) const INSPECT: Text = Text::new("Inspect", "查看详情");
 pub(crate) const SCRIPT: Text = Text::new("Script", "脚本");
@@ -27,7 +29,7 @@ pub enum InspectTab {
     #[serde(rename = "laws")]
     Laws,
     #[serde(rename = "node")]
-    Node,
+    Machines,
     #[serde(rename = "history")]
     History,
     #[serde(rename = "script")]
@@ -36,13 +38,13 @@ pub enum InspectTab {
 
 impl InspectTab {
     pub(crate) const ALL: [InspectTab; 5] =
-        [Self::Steps, Self::Laws, Self::Node, Self::History, Self::Script];
+        [Self::Steps, Self::Laws, Self::Machines, Self::History, Self::Script];
 
     fn title(self, lang: Lang) -> &'static str {
         match self {
             Self::Steps => STEPS.say(lang),
             Self::Laws => LAWS.say(lang),
-            Self::Node => NODE.say(lang),
+            Self::Machines => MACHINES.say(lang),
             Self::History => Text::new("History", "操作历史").say(lang),
             Self::Script => SCRIPT.say(lang),
         }
@@ -57,6 +59,11 @@ impl Player {
         cx.preferences
             .inspect_tab(run.lesson_state().is_some())
             .filter(|_| run.review_task().is_none())
+    }
+
+    /// Tells whether Inspect has the table of all machines, for which it moves below the run.
+    pub(crate) fn shows_machines(&self, cx: &PageCx) -> bool {
+        cx.window.mode == DisplayMode::Whole && self.inspected(cx) == Some(InspectTab::Machines)
     }
 
     /// Opens Inspect at a tab, or closes it.

@@ -15,7 +15,7 @@ const DOT: Text = Text::new(
     "带圆点的键会搬家：在当前节点和圆点颜色所示的节点之间。",
 );
 
-/// Draws the rings. The inspector's rows give the same placement as text. `lanes` are the names of all nodes.
+/// Draws the rings. The machine's rows give the same placement as text. `lanes` are the names of all nodes.
 pub(crate) fn pictures(lang: Lang, rings: &[HashRing], lanes: &[String]) -> Html {
     html! {
         <>

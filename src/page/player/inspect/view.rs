@@ -2,10 +2,9 @@
 
 use faultline_engine::Script;
 use faultline_engine::words::Text;
-use faultline_kernel::NodeId;
 use yew::prelude::*;
 
-use super::node::{InspectorProps, inspector};
+use super::machines::side_by_side;
 use super::rule::Shelf;
 use super::{INSPECT, InspectTab, SCRIPT};
 use crate::page::base::message::PageMessage;
@@ -33,16 +32,11 @@ pub(crate) fn drawer(
     tools: Html,
     history: Html,
 ) -> Html {
-    let (run, lang) = (facts.run.clone(), facts.lang);
+    let lang = facts.lang;
     let content = match tab {
         InspectTab::Steps => steps(facts, list),
         InspectTab::Laws => laws(facts),
-        InspectTab::Node => inspector(&InspectorProps {
-            run,
-            selected: player.node().or_else(|| acting_node(facts)),
-            shelf: shelf.clone(),
-            lang,
-        }),
+        InspectTab::Machines => side_by_side(&facts.run.look(), lang, shelf, player.is_playing()),
         InspectTab::History => history,
         InspectTab::Script => script(facts),
     };
@@ -53,11 +47,6 @@ pub(crate) fn drawer(
             <div id="inspected" role="tabpanel" tabindex="0" aria-label={tab.title(lang)}>{ content }</div>
         </section>
     }
-}
-
-fn acting_node(facts: &BoardProps) -> Option<NodeId> {
-    let run = facts.run.look();
-    run.index().node(run.position())
 }
 
 fn script(BoardProps { run, lang }: &BoardProps) -> Html {
@@ -98,15 +87,18 @@ fn InspectTabs(&InspectTabsProps { open }: &InspectTabsProps) -> Html {
 }
 
 /// Scrolls to the drawer and focuses it when it opens. Returns the focus to the Inspect button when it closes.
+/// The table of all machines shares the window with the run, so it scrolls to the page's top instead.
 #[hook]
-pub(crate) fn use_sight_of_drawer(is_open: bool) {
-    let before = use_mut_ref(|| is_open);
-    use_effect_with(is_open, move |&is_open| {
+pub(crate) fn use_sight_of_drawer(is_open: bool, shows_machines: bool) {
+    let before = use_mut_ref(|| (is_open, shows_machines));
+    use_effect_with((is_open, shows_machines), move |&(is_open, shows_machines)| {
         let find = |selector| gloo::utils::document().query_selector(selector).ok().flatten();
-        if before.replace(is_open) == is_open {
+        if before.replace((is_open, shows_machines)) == (is_open, shows_machines) {
             return;
         }
-        if let Some(drawer) = find(".drawer") {
+        if shows_machines {
+            gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+        } else if let Some(drawer) = find(".drawer") {
             drawer.scroll_into_view();
         }
         if let Some(next) =

@@ -89,7 +89,7 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
     });
     use_effect_with(touch.open.get(), |open| {
         if let Some(Target::Node(node)) = open {
-            send(PlayerMessage::InspectNode(*node));
+            send(PlayerMessage::ChooseNode(*node));
         }
     });
     let motion = motion.borrow();

@@ -128,7 +128,9 @@ pub(crate) fn use_panes(screen: &RunScreen, cx: &PageCx) -> Panes {
             send(PlayerMessage::View(*without));
         });
     let is_watched = screen.projected_story().is_some() && shows_story(&screen.player);
-    let has_band = (is_narrated || is_watched) && code != CodeExtent::Whole;
+    let has_band = (is_narrated || is_watched)
+        && code != CodeExtent::Whole
+        && !screen.player.shows_machines(cx);
     Panes { view, is_called, is_ending, code, has_band, hide_timeline }
 }
 

@@ -40,7 +40,7 @@ impl SavedPreferences {
         let last = self.tabs.iter().rev().find_map(|name| match name.as_str() {
             "steps" => Some(InspectTab::Steps),
             "laws" => Some(InspectTab::Laws),
-            "node" => Some(InspectTab::Node),
+            "node" => Some(InspectTab::Machines),
             _ => None,
         });
         SavedPreferences {
