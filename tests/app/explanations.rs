@@ -230,7 +230,7 @@ fn a_payment_is_committed_before_its_server_hears_of_it() {
     session.send(LessonMessage::Open("double-spend"));
     let overdrawn = session.page.run().look().index().breaks()[0].1;
     session.send(PlayerMessage::Seek(overdrawn as usize));
-    assert!(session.is_red() && !session.ledger().contains("not done"));
+    assert!(session.is_red() && !session.ledger().contains("under way"));
 }
 
 #[test]

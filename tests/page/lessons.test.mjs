@@ -49,8 +49,8 @@ const further = [
   {
     title: "Undoing a payment",
     mistake: "Transfer 7 half done so far",
-    cured: "Transfer 7 not done",
-    sides: [/overdrawn[^]*bob\s*-100\.00/, /not done[^]*bob\s*0\.00/],
+    cured: "Transfer 7 aborted",
+    sides: [/overdrawn[^]*bob\s*-100\.00/, /aborted[^]*bob\s*0\.00/],
   },
   {
     title: "Did the charge go through?",

@@ -97,6 +97,7 @@ fn outcome(payment: &Payment) -> Outcome {
     let (text, is_bad) = match (payment.times(), payment.settlement) {
         (0, Settlement::Acknowledged) if !kept => (Text::new("lost", "丢失"), true),
         (0, Settlement::Declined) => (Text::new("declined", "已拒绝"), false),
+        (0, Settlement::Open) => (Text::new("under way", "进行中"), false),
         (0, _) => (Text::new("not done", "未执行"), false),
         (_, Settlement::Declined) => (Law::A_DECLINED_PAYMENT_IS_NOT_CHARGED.breach, true),
         _ => (Text::new("done", "已完成"), false),

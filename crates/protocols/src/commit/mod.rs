@@ -102,15 +102,17 @@ fn outcome(transfer: &Payment) -> Outcome {
     let done = transfer.times();
     let pending = transfer.booked(Booked::Pending).next().is_some();
     let unheard = transfer.settlement == Settlement::GivenUp;
+    let is_declined = transfer.settlement == Settlement::Declined;
+    let is_refused = transfer.booked(Booked::Refused).next().is_some();
     let net: i64 = transfer.booked(Booked::Done).map(|booking| booking.amount.0).sum();
     let (text, is_bad) = match done {
         0 if pending && unheard => (BLOCKED, true),
-        0 if pending && transfer.settlement == Settlement::Declined => {
-            (Text::new("not done, but a bank still waits", "未执行，但仍有银行在等待"), false)
+        0 if pending && is_declined => {
+            (Text::new("aborted, but a bank still waits", "已回滚，但仍有银行在等待"), false)
         }
-        0 if pending => (Text::new("under way", "进行中"), false),
-        0 if transfer.booked(Booked::Refused).count() > 1 => {
-            (Text::new("aborted", "已回滚"), false)
+        0 if !pending && (is_declined || is_refused) => (Text::new("aborted", "已回滚"), false),
+        0 if pending || transfer.settlement == Settlement::Open => {
+            (Text::new("under way", "进行中"), false)
         }
         0 => (Text::new("not done", "未执行"), false),
         2 if net < 0 => (Text::new("debited twice", "扣款两次"), true),

@@ -114,7 +114,8 @@ fn outcome(payment: &Payment) -> Outcome {
         Settlement::Declined => Text::new("declined", "已拒绝"),
         Settlement::GivenUp => Text::new("has an unknown result", "结果未知"),
         Settlement::Open if payment.times() > 0 => Text::new("committed", "已提交"),
-        Settlement::Open | Settlement::NotSubmitted => Text::new("not done", "未完成"),
+        Settlement::Open => Text::new("under way", "进行中"),
+        Settlement::NotSubmitted => Text::new("not done", "未完成"),
     };
     Outcome { text, is_bad: false }
 }
