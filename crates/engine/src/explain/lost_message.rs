@@ -3,7 +3,7 @@
 //! The run without it is the one that the user gets by losing the message. So it has the script's later faults, but
 //! not those that were made by hand.
 
-use faultline_kernel::{Action, InFlight, Span};
+use faultline_kernel::{Action, Fate, InFlight, Span};
 use faultline_protocols::simulation::Sent;
 use faultline_protocols::wording::{Phrase, is_choice};
 
@@ -18,6 +18,8 @@ pub struct LostMessage {
     pub(crate) lost: Timeline,
     pub(crate) delivered: Baseline,
     pub(crate) reaction: Option<Reaction>,
+    /// A message with the same label that reaches the same receiver from another node.
+    pub(crate) substitute: Option<MessageLine>,
     /// Whether the user's run has later manual steps, which both runs lack.
     pub(crate) lacks_later_steps: bool,
 }
@@ -44,6 +46,7 @@ impl LostMessage {
         let mut later = run.branch().log()[step..].iter();
         Some(LostMessage {
             reaction: reaction(&lost, &delivered, step, message),
+            substitute: substitute(&lost, message),
             lacks_later_steps: later.any(|entry| {
                 matches!(entry.by, By::Hand { .. }) && entry.step.action != Action::Elapse
             }),
@@ -56,6 +59,20 @@ impl LostMessage {
     pub(crate) fn has_result(&self) -> bool {
         self.delivered.judge(SpotFault::LostMessage, &self.lost).0 != SpotOutcome::NotJudged
     }
+}
+
+/// Finds the substitute for `message` that is sent closest to it.
+fn substitute(lost: &Timeline, message: MessageLine) -> Option<MessageLine> {
+    /// The most steps between two answers to one broadcast.
+    const NEAR: u32 = 12;
+    let label = |line: MessageLine| Some(lost.sent(line)?.short);
+    let (own, distance) = (label(message)?, |line: &MessageLine| line.sent.abs_diff(message.sent));
+    let others = lost.index().messages().iter().copied().filter(|other| {
+        (other.to == message.to && other.from != message.from && distance(other) <= NEAR)
+            && matches!(other.ended, Some((_, Fate::Handled)))
+            && label(*other).as_ref() == Some(&own)
+    });
+    others.min_by_key(distance)
 }
 
 /// Lists the steps after `step` in which a timer fires.

@@ -149,7 +149,13 @@ fn a_loss_is_told_by_who_reacts_and_by_how_the_run_ends() {
     let run = played("run commit/two-phase\nat 0s submit transfer 7");
     assert_eq!(
         if_lost(&run, "YES"),
-        "If it is lost: after 3 s, the coordinator decides to abort transfer 7. In the end: Transfer 7 aborted."
+        "If it is lost: after 3 s, the coordinator decides to abort transfer 7. Until then, the accounts at \
+         bank-north and bank-south stay locked. In the end: Transfer 7 aborted."
+    );
+    let commit = if_lost(&run, "COMMIT");
+    assert!(
+        commit.contains("the account at bank-north stays locked. The result is the same"),
+        "{commit}"
     );
     assert_eq!(
         if_lost(&run, "ACK"),
@@ -157,7 +163,11 @@ fn a_loss_is_told_by_who_reacts_and_by_how_the_run_ends() {
     );
     assert!(if_lost(&run, "200 done").ends_with("The result is the same, 10 s later."));
     let run = played("run agree/raft\nat 0s submit deposit 1");
-    assert_eq!(if_lost(&run, "Voted true term=1"), "If it is lost: the result is the same.");
+    let vote = if_lost(&run, "Voted true term=1");
+    assert!(
+        vote.contains("hears the same from") && vote.ends_with("so the result is the same."),
+        "{vote}"
+    );
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Judges the effect of a fault by comparing the run that has it with the baseline.
 
 use faultline_kernel::Span;
-use faultline_protocols::ledger::Law;
+use faultline_protocols::ledger::{Law, Settlement};
 use faultline_protocols::wallet;
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +19,7 @@ const JITTER: Span = Span::ms(100);
 #[serde(rename_all = "snake_case")]
 pub enum SpotOutcome {
     NoHarm,
+    /// A customer is served later than without the fault, or is declined.
     Late,
     /// The run did not end within the step limit, or reached a line of code that is not simulated.
     NotJudged,
@@ -70,12 +71,22 @@ impl Baseline {
             None if !struck.is_quiet() => SpotOutcome::NotJudged,
             None if struck.is_unsettled() && !self.run.is_unsettled() => SpotOutcome::Stuck,
             None if is_given_up(struck) && !is_given_up(&self.run) => SpotOutcome::Stuck,
-            None if fault != SpotFault::SecondRequest && self.lateness(struck).is_some() => {
+            None if fault == SpotFault::SecondRequest => SpotOutcome::NoHarm,
+            None if self.lateness(struck).is_some() || self.is_declined_in(struck) => {
                 SpotOutcome::Late
             }
             None => SpotOutcome::NoHarm,
         };
         (outcome, law)
+    }
+
+    /// Tells whether `struck` declines more requests than the baseline does.
+    pub fn is_declined_in(&self, struck: &Timeline) -> bool {
+        let [usual, own] = [&self.run, struck].map(|run| {
+            let payments = run.world().books().payments;
+            payments.iter().filter(|payment| payment.settlement == Settlement::Declined).count()
+        });
+        own > usual
     }
 
     /// Returns how much later than the baseline `struck` has its last booking or answer. Returns `None` if random

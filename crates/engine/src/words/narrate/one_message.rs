@@ -2,10 +2,11 @@
 
 use faultline_kernel::Span;
 use faultline_kernel::text::labelled;
+use faultline_protocols::ledger::Claimed;
 use faultline_protocols::simulation::Sent;
 
 use super::events::event_clause;
-use super::fragments::{name, sentence, span, subject};
+use super::fragments::{list, name, sentence, span, subject};
 use super::labels::{phrase, send_clause};
 use super::money::news_of_run;
 use super::names::spoken_names;
@@ -29,7 +30,8 @@ fn sender_clause(lang: Lang, names: &[String], sent: &Sent) -> String {
     say(lang, "{} {}", "{}{}", &[&subject(lang, &from), &clause])
 }
 
-/// Says who reacts to the loss of a message, and how the run ends. Returns `None` if the replay shows neither.
+/// Says who reacts to the loss of a message, what waits until then, and how the run ends.
+/// Returns `None` if the replay shows neither.
 #[inline(never)]
 pub fn if_lost(lang: Lang, replay: &LostMessage) -> Option<String> {
     let reaction =
@@ -54,7 +56,16 @@ fn reaction_clause(lang: Lang, lost: &Timeline, reaction: &Reaction) -> Option<S
         (None, Some(event)) => event_clause(lang, &names, event, &who),
         (None, None) => sender_clause(lang, &names, record.sent.last()?),
     };
-    Some(say(lang, "after {}, {}", "{}后，{}", &[&roughly(lang, reaction.wait), &deed]))
+    let told = say(lang, "after {}, {}", "{}后，{}", &[&roughly(lang, reaction.wait), &deed]);
+    let in_doubt = Claimed::InDoubt.among(lost.index().claims(reaction.step - 1));
+    let mut banks = Vec::from_iter(in_doubt.map(|claim| name(&names, claim.lane)));
+    banks.dedup();
+    let locked = match banks.len() {
+        0 => return Some(told),
+        1 => "{}. Until then, the account at {} stays locked",
+        _ => "{}. Until then, the accounts at {} stay locked",
+    };
+    Some(say(lang, locked, "{}。在此之前，{} 的账户一直被锁着", &[&told, &list(lang, &banks)]))
 }
 
 /// Says how the run ends without the message. `stands_alone` is whether that is a sentence of its own.
@@ -69,8 +80,24 @@ fn result_clause(lang: Lang, replay: &LostMessage, stands_alone: bool) -> String
     let same = Text::new(same, "结果不变").say(lang);
     match replay.delivered.lateness(&replay.lost) {
         Some(late) => say(lang, "{}, {} later", "{}，只是晚了 {}", &[same, &roughly(lang, late)]),
-        None => same.into(),
+        None if stands_alone => same.into(),
+        None => say(lang, "{}, so {}", "{}，所以{}", &[&why_not_missed(lang, replay), same]),
     }
+}
+
+/// Says why a loss causes neither a time-out nor a delay.
+fn why_not_missed(lang: Lang, replay: &LostMessage) -> String {
+    let Some(other) = replay.substitute else {
+        return say(lang, "nobody has to wait for it", "没有谁非等它不可", &[]);
+    };
+    let names = spoken_names(lang, replay.lost.world());
+    let [to, from] = [other.to, other.from].map(|node| name(&names, node));
+    say(
+        lang,
+        "{} hears the same from {} and needs no more",
+        "{} 收到 {} 的同样消息就够了",
+        &[&to, &from],
+    )
 }
 
 /// Formats a duration without the latencies that blur a time-out: 4.98 s becomes `5 s`, but 1.5 s stays.

@@ -27,7 +27,7 @@ const STUCK: Text = Text::new("stuck", "卡住");
 pub const LEGEND: [(SpotOutcome, Text); 5] = [
     (SpotOutcome::Harm, Text::new("harm done", "资损或违反不变量")),
     (SpotOutcome::Stuck, STUCK),
-    (SpotOutcome::Late, Text::new("slower, no harm", "只是变慢")),
+    (SpotOutcome::Late, Text::new("slower, or declined", "变慢或被拒绝")),
     (SpotOutcome::NoHarm, Text::new("no harm seen", "未见损害")),
     (SpotOutcome::NotJudged, Text::new("outcome unknown", "结果未知")),
 ];
@@ -155,6 +155,9 @@ pub(super) fn ending(
             say(lang, "no further harm. {}", "没有新增损害。{}", &[&news])
         }
         SpotOutcome::NoHarm => say(lang, "no harm seen. {}", "未见损害。{}", &[&news]),
+        SpotOutcome::Late if baseline.is_declined_in(struck) => {
+            say(lang, "declined, but no money is lost. {}", "请求被拒绝，但没有资损。{}", &[&news])
+        }
         SpotOutcome::Late => {
             let late = span(lang, baseline.lateness(struck).unwrap_or_default());
             say(lang, "no harm, but {} late. {}", "只是晚了 {}。{}", &[&late, &news])

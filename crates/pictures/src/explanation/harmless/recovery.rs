@@ -31,7 +31,12 @@ pub(super) fn time_out(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<Ha
     let decision = inquiry.facts().happening(step)?;
     Some(HarmlessReason::new(
         say(lang, "{}, after a time-out.", "等待超时后，{}。", &[&decision]),
-        say(lang, "If {} did nothing: {}.", "如果 {} 什么都不做：{}。", &[&who, &harm]),
+        say(
+            lang,
+            "If {} did nothing, the result would be “{}”.",
+            "如果 {} 什么都不做，结果会是“{}”。",
+            &[&who, &harm],
+        ),
         vec![step],
     ))
 }
@@ -94,8 +99,8 @@ pub(super) fn others_were_left(
     };
     let proof = say(
         lang,
-        "With {} down as well: {}.",
-        "如果 {} 也不可用：{}。",
+        "With {} down as well, the result would be “{}”.",
+        "如果 {} 也不可用，结果会是“{}”。",
         &[&narrate::list(lang, &names[..count]), &harm],
     );
     Some(HarmlessReason::new(headline, proof, Vec::new()))
@@ -133,7 +138,12 @@ pub(super) fn came_back(inquiry: &HarmlessInquiry, fault: &RunFault) -> Option<H
         ),
         _ => return None,
     };
-    let proof = say(lang, "If it never came back: {}.", "如果一直不恢复：{}。", &[&harm]);
+    let proof = say(
+        lang,
+        "If it never came back, the result would be “{}”.",
+        "如果一直不恢复，结果会是“{}”。",
+        &[&harm],
+    );
     Some(HarmlessReason::new(headline, proof, steps))
 }
 
