@@ -251,6 +251,7 @@ fn a_wrong_option_is_refused_with_its_remedy() {
         ("lock/redis?fault=pause+worker-a", "Write “at 20s pause"),
         ("lock/redis?fault=at+1s+pause+gateway", "These can: worker-a"),
         ("lock/redis?fault=at+1s+cut+bank+bank", "These can: gateway"),
+        ("commit/two-phase?fault=at+1s+crash+coordinator", "coordinator (write “transfers”)"),
         ("lock/redis?fault=at+200s+pause+bank", "after the last customer"),
         ("lock/redis?fault=at+1s+when+bank+sings+crash+bank", "does not happen"),
         ("lock/redis?fix=commit/saga", "another protocol of the arena"),

@@ -2,6 +2,7 @@
 
 use faultline_engine::Timeline;
 use faultline_engine::figure::Wave;
+use faultline_engine::words::narrate::shown_names;
 use faultline_engine::words::{Lang, Text};
 use faultline_kernel::NodeId;
 use faultline_protocols::call::Like;
@@ -19,7 +20,8 @@ const LOCAL: Text = Text::new(
 );
 
 pub(crate) struct History {
-    names: Vec<String>,
+    /// The nodes' names, in each of [`Lang::ALL`].
+    names: [Vec<String>; 2],
     operations: Vec<Operation>,
     opening: Vec<i64>,
     /// The length of the run in seconds.
@@ -31,7 +33,7 @@ impl History {
     pub(crate) fn of(run: &Timeline) -> History {
         let operations = operations(run);
         History {
-            names: run.world().names(),
+            names: Lang::ALL.map(|lang| shown_names(lang, run.world())),
             opening: opening(run),
             end: run.index().time(run.len()).as_s(),
             waves: occupancy::waves(run, &operations),
@@ -56,12 +58,12 @@ impl History {
             let tone = if misplaced.is_none() { Tone::Good } else { Tone::Bad };
             sheet.saying(tone, verdict(lang, like, misplaced, holds_as_lease))
         });
-        sheet.with(self.bars(part, &items)).with(Block::List(items))
+        sheet.with(self.bars(lang, part, &items)).with(Block::List(items))
     }
 
     /// Places bars by the order of events, not by time: only the order matters, and next to forty seconds a bar
     /// of a millisecond would be invisible.
-    fn bars(&self, part: &[&Operation], items: &[Item]) -> Block {
+    fn bars(&self, lang: Lang, part: &[&Operation], items: &[Item]) -> Block {
         let ends = part.iter().flat_map(|one| [Some(one.invoked), one.returned]).flatten();
         let mut moments: Vec<u32> = ends.collect();
         moments.sort_unstable();
@@ -69,7 +71,7 @@ impl History {
         let moment = |step: u32| moments.partition_point(|known| *known < step) as u32;
         let mut lanes: Vec<Lane> = Vec::new();
         for (one, item) in part.iter().zip(items) {
-            let name = self.named(one.who);
+            let name = self.named(lang, one.who);
             let at = lanes.iter().position(|lane| lane.name == name).unwrap_or_else(|| {
                 lanes.push(Lane { name, bars: Vec::new() });
                 lanes.len() - 1
@@ -81,8 +83,8 @@ impl History {
         Block::Bars(moments.len() as u32, lanes)
     }
 
-    fn named(&self, node: NodeId) -> String {
-        self.names.get(node.index()).cloned().unwrap_or_default()
+    fn named(&self, lang: Lang, node: NodeId) -> String {
+        self.names[lang as usize].get(node.index()).cloned().unwrap_or_default()
     }
 
     fn item(&self, lang: Lang, number: usize, one: &Operation) -> Item {
@@ -112,11 +114,11 @@ impl History {
             Some(_) => answers.copied().unwrap_or(Text::new("done", "成功")),
         };
         let node = asked.first().and_then(|node| u8::try_from(*node).ok());
-        let node = node.map(|node| self.named(NodeId(node))).unwrap_or_default();
+        let node = node.map(|node| self.named(lang, NodeId(node))).unwrap_or_default();
         let value = answer.first().map(i64::to_string).unwrap_or_default();
         let money: Vec<String> = answer.iter().map(|cents| Cents(*cents).to_string()).collect();
         let sentence = Text::new("{who} {asks}: {reply}.", "{who} {asks}：{reply}。");
-        let sentence = sentence.say(lang).replace("{who}", &self.named(one.who));
+        let sentence = sentence.say(lang).replace("{who}", &self.named(lang, one.who));
         let sentence = sentence.replace("{asks}", call.says.say(lang)).replace("{node}", &node);
         let sentence = sentence.replace("{reply}", reply.say(lang)).replace("{value}", &value);
         sentence.replace("{money}", &money.join(", "))
@@ -216,6 +218,14 @@ fn only_a_lock_with_a_lease_has_its_failure_blamed_on_the_lease() {
             "{text}"
         );
     }
+}
+
+#[test]
+fn the_history_names_the_nodes_as_the_stage_does() {
+    let script = "run commit/two-phase\nsubmit transfer 7\nplay until quiet";
+    let history = History::of(&faultline_engine::Script::parse(script).unwrap().play().timeline);
+    let coordinator = faultline_protocols::commit::SERVICE;
+    assert_eq!(Lang::ALL.map(|lang| history.named(lang, coordinator)), ["coordinator", "协调者"]);
 }
 
 #[test]

@@ -82,6 +82,8 @@ const NO_MACHINE: Text = Text::new(
     "“{}” cannot have that fault. These can: {}.",
     "“{}”不能发生这种故障。可选的有：{}。",
 );
+/// A node's name on the screen, and the one that options have for it.
+const WRITTEN_AS: Text = Text::new("{} (write “{}”)", "{}（写作“{}”）");
 const NO_EVENT: Text = Text::new(
     "“{} {}” does not happen in a customer’s run. Name an event that “faultline run” prints.",
     "用户的运行中不会发生“{} {}”。请换一个“faultline run”输出的事件。",
@@ -260,7 +262,14 @@ pub fn refusal(lang: Lang, error: &OptionError) -> String {
             (OUT_OF_RANGE, vec![dial.name().into(), typed(value), least, most])
         }
         OptionError::NoFault(fault) => (NO_FAULT, vec![typed(fault)]),
-        OptionError::NoMachine(node, known) => (NO_MACHINE, vec![typed(node), known.join(", ")]),
+        OptionError::NoMachine(node, known, setup) => {
+            let world = setup.open();
+            let offered = |name: &String| match narrate::shown_name(lang, &world, name) {
+                shown if shown == *name => shown,
+                shown => fill(WRITTEN_AS.say(lang), &[&shown, name]),
+            };
+            (NO_MACHINE, vec![typed(node), Vec::from_iter(known.iter().map(offered)).join(", ")])
+        }
         OptionError::NoEvent(node, verb) => (NO_EVENT, vec![typed(node), typed(verb)]),
         OptionError::TooLate(at, length) => {
             (TOO_LATE, vec![rounded(lang, *at), rounded(lang, *length)])

@@ -17,8 +17,8 @@ pub enum OptionError {
     OutOfRange(RushDial, String),
     Setting(SettingError),
     NoFault(String),
-    /// The named node cannot have the fault. The list has the nodes that can.
-    NoMachine(String, Vec<String>),
+    /// The named node cannot have the fault. The list has the nodes of this setup that can.
+    NoMachine(String, Vec<String>, Box<Setup>),
     NoEvent(String, String),
     /// A fault starts after the rush hour. The values are the fault's start and the rush hour's duration.
     TooLate(Span, Span),
@@ -184,7 +184,11 @@ impl RushHour {
             if nodes.len() == 1 { self.machines() } else { self.setup.open().names() };
         for node in nodes {
             let Some(place) = allowed.iter().position(|name| name == node) else {
-                return Err(OptionError::NoMachine(node.into(), allowed));
+                return Err(OptionError::NoMachine(
+                    node.into(),
+                    allowed,
+                    self.setup.clone().into(),
+                ));
             };
             allowed.remove(place);
         }
