@@ -132,6 +132,8 @@ test("a lane's own menu: its faults are done, it closes, the focus comes back", 
   await tabTo(page, lane);
   await page.keyboard.press("Enter");
   await menu(page).waitFor();
+  await focusIs(menu(page).getByRole("button", { name: /^See as/ }));
+  await page.keyboard.press("Tab");
   await focusIs(menu(page).getByRole("button", { name: "Crash", exact: true }));
   await menu(page).getByRole("button", { name: "Crash", exact: true }).press("Enter");
   await stepIs(page, 5);

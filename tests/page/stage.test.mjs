@@ -98,6 +98,8 @@ test("a machine is paused by keyboard, its mail waits unread, and the focus come
   const bank = onStage(page, /^bank-north/);
   for (const keys of [["Escape"], ["Tab", "Enter"]]) {
     await bank.press("Enter");
+    await focusIs(inMenu(page, /^See as/));
+    await page.keyboard.press("Tab");
     await focusIs(inMenu(page, "Crash"));
     for (const key of keys) await page.keyboard.press(key);
     await focusIs(bank);

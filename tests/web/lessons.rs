@@ -48,6 +48,7 @@ async fn a_bank_in_doubt_knows_nothing_of_the_others_until_it_has_answered() {
     let page = Page::open("#learn/how-two-phase-commit-works/in-doubt").await;
     page.read_until(part(".question")).await;
     assert_eq!(part(".s-veiled").all().len(), 3);
+    page.has(part(".seen li").named("Got PREPARE*"));
     page.keys(&["1"]).await;
     page.lacks(part(".s-veiled"));
 }

@@ -29,6 +29,7 @@ pub(crate) mod runs;
 pub(crate) mod saved_timeline;
 pub(crate) mod say;
 pub mod scripts;
+pub(crate) mod see_as;
 pub(crate) mod selection;
 pub(crate) mod settings;
 pub(crate) mod spots;
@@ -57,6 +58,7 @@ use panel::Panels;
 use playback::Playback;
 use run::Run;
 use runs::RunId;
+use see_as::SeeAsMessage;
 use selection::Selection;
 use settings::{SliderMove, Sliders};
 
@@ -68,7 +70,7 @@ pub struct Player {
     playback: Playback,
     /// The subject of the open menu, and the step at which it was opened.
     selection: Option<(Selection, usize)>,
-    /// The inspected node: the one that was selected last.
+    /// The node that was selected last, whose steps `Jump` visits.
     node: Option<NodeId>,
     /// Whether the timeline opens on the whole run, and not on the latest steps.
     shows_whole_run: bool,
@@ -125,8 +127,8 @@ pub enum PlayerMessage {
     ToggleWholeRun,
     /// Open Inspect at a tab, or close it.
     Inspect(Option<InspectTab>),
-    /// Choose the machine that the Node tab shows.
-    InspectNode(NodeId),
+    /// Choose the node whose steps `Jump` visits, without opening the timeline's menu.
+    ChooseNode(NodeId),
     /// Mark a line of the code as a review's mistake.
     MarkLine(LineId),
     /// Play the run of a spot on the lesson's map of weak spots with this index.
@@ -135,6 +137,7 @@ pub enum PlayerMessage {
     Drag(DragMessage),
     Slider(SliderMove),
     Length(LengthMessage),
+    SeeAs(SeeAsMessage),
 }
 
 sendable!(PlayerMessage);
@@ -142,6 +145,7 @@ sendable!(FreePlayMessage, in PlayerMessage::FreePlay);
 sendable!(DragMessage, in PlayerMessage::Drag);
 sendable!(SliderMove, in PlayerMessage::Slider);
 sendable!(LengthMessage, in PlayerMessage::Length);
+sendable!(SeeAsMessage, in PlayerMessage::SeeAs);
 
 impl Player {
     pub(crate) fn new(section: Section) -> Player {
@@ -194,7 +198,7 @@ impl Player {
             }
             PlayerMessage::ToggleWholeRun => self.shows_whole_run = !self.shows_whole_run,
             PlayerMessage::Inspect(tab) => self.inspect(cx, tab),
-            PlayerMessage::InspectNode(node) => self.node = Some(node),
+            PlayerMessage::ChooseNode(node) => self.node = Some(node),
             PlayerMessage::MarkLine(line) => self.mark_line(cx, line),
             PlayerMessage::TryMark(map, spot) => {
                 self.run_mut(cx).teach(|lesson_state| lesson_state.try_mark(map, spot));
@@ -204,6 +208,7 @@ impl Player {
             PlayerMessage::Drag(message) => self.update_drag(cx, message),
             PlayerMessage::Slider(moved) => self.move_slider(cx, moved),
             PlayerMessage::Length(message) => self.update_length(cx, message),
+            PlayerMessage::SeeAs(message) => self.update_see_as(cx, message),
         }
     }
 
@@ -213,6 +218,7 @@ impl Player {
         // A menu is about one moment of the run.
         self.selection.take_if(|(_, opened_at)| *opened_at != step);
         self.keep_panels(cx, &|panel, player, cx| panel.follow(player, cx));
+        self.follow_lessons_see_as(cx);
         self.renew_sliders(cx);
         self.renew_length_slider(cx);
     }

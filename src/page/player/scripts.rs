@@ -136,6 +136,12 @@ pub fn link(text: &str, deflated: Option<Vec<u8>>, end: &End) -> Option<String> 
     link::pack_deflated(&deflated, end).ok()
 }
 
+/// Returns a link with all steps of `run`. The link is not compressed, because browsers compress only asynchronously.
+pub(crate) fn played_link(run: &Run) -> Option<String> {
+    let (text, end) = shared(&run.copy_at_last_step());
+    link(&text, None, &end)
+}
+
 pub enum Linked {
     /// A run, and a warning if it differs from the one that was shared.
     Run(Box<Run>, Option<String>),

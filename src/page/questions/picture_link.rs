@@ -5,6 +5,7 @@
 //! | `run-…/weak-spots/FAULT/STEP/LESSON` | a run's map |
 //! | `run-…/versus/KIND/run-…` | the second run above the first |
 //! | `run-…/why/STEP/LAW` | the answer to Why? at a step |
+//! | `run-…/as/MACHINE/STEP` | the run as a machine sees it at a step |
 //!
 //! A run may have its step and its draft before the picture: see `run_link`.
 //!
@@ -21,8 +22,8 @@ use crate::page::base::route::WEAK_SPOTS;
 use crate::page::player::Player;
 use crate::page::player::cx::PageCx;
 use crate::page::player::diagram::comparison::RivalKind;
-use crate::page::player::run::Run;
 use crate::page::player::scripts::{self, Linked};
+use crate::page::player::see_as::AS;
 
 pub(crate) const WITH: &str = "/with/";
 
@@ -33,20 +34,21 @@ pub(crate) fn split_address(fragment: &str) -> Option<(&str, &str)> {
 
 /// Splits a link into its run, and the rest that names a picture.
 pub(crate) fn split_link(link: &str) -> (&str, &str) {
-    let picture = link.find(VERSUS).or(link.find(WHY)).or(link.find(&format!("/{WEAK_SPOTS}")));
+    let picture = link
+        .find(VERSUS)
+        .or(link.find(WHY))
+        .or(link.find(AS))
+        .or(link.find(&format!("/{WEAK_SPOTS}")));
     link.split_at(picture.unwrap_or(link.len()))
-}
-
-/// Returns a link with all steps of `run`. The link is not compressed, because browsers compress only asynchronously.
-pub(crate) fn played_link(run: &Run) -> Option<String> {
-    let (text, end) = scripts::shared(&run.copy_at_last_step());
-    scripts::link(&text, None, &end)
 }
 
 /// Opens a picture over the shown run. `picture` is the link's suffix, as `split_link` returns it.
 pub(crate) fn open_picture(player: &mut Player, cx: &mut PageCx, picture: &str) {
     if let Some(address) = picture.strip_prefix(WHY) {
         return follow_to_why(player, cx, address);
+    }
+    if let Some(address) = picture.strip_prefix(AS) {
+        return player.follow_to_see_as(cx, address);
     }
     let Some(rival) = picture.strip_prefix(VERSUS) else {
         return follow_to_weak_spots(

@@ -55,6 +55,7 @@ impl State {
         player.close_panel::<RivalList>(cx);
         close_comparison(player, cx);
         close_why(player, cx);
+        player.close_see_as(cx);
         if *route != self.route() {
             self.perform(&mut |state| state.go(route));
             let (player, cx) = self.player_mut();
@@ -124,9 +125,11 @@ impl State {
     fn follow_picture_address(&mut self, route: &str, link: &str) {
         let is_shown = self.shows_player();
         let (player, cx) = self.player_mut();
-        // In a run that was opened from Why? or from a map of weak spots, Back acts as Undo.
+        // In a run that was opened from Why?, See as or a map of weak spots, Back acts as Undo.
         if is_shown
-            && (is_map_behind_undo(player, cx, link) || is_why_behind_undo(player, cx, link))
+            && (is_map_behind_undo(player, cx, link)
+                || is_why_behind_undo(player, cx, link)
+                || player.is_see_as_behind_undo(cx, link))
         {
             return player.undo(cx);
         }

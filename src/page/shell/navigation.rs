@@ -67,6 +67,7 @@ impl State {
         let (player, cx) = self.player_mut();
         close_why(player, cx);
         close_weak_spots(player, cx);
+        player.close_see_as(cx);
         cx.close_dialog();
         cx.dismiss_if(Notice::is_answer);
         cx.enter(route.section());

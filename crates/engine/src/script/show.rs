@@ -15,6 +15,8 @@ pub enum Show {
     Timeline,
     /// The stage, hiding everything that the named machine cannot know.
     Only(String),
+    /// The runs that the named machine cannot tell apart, instead of the stage.
+    Alike(String),
     /// The run's operations as bars, with the verdict on linearizability, instead of the stage.
     History,
 }
@@ -47,6 +49,7 @@ impl Show {
             ("timeline", "") => Some(Show::Timeline),
             ("history", "") => Some(Show::History),
             ("only", name) => Some(Show::Only(name.to_lowercase())),
+            ("alike", name) => Some(Show::Alike(name.to_lowercase())),
             ("code", text) => Some(Show::Code(text.to_owned())),
             _ => None,
         }

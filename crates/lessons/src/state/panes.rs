@@ -22,16 +22,18 @@ impl LessonState {
         if self.prologue || self.is_at_fix || self.own_try.is_some() && !self.is_scheduling() {
             return Show::Stage;
         }
-        let written = self.pages[self.at].part.and_then(|part| self.shows.get(part)?.clone());
         let lines = Show::Code(String::new());
-        match written {
+        match self.written_show(self.at).cloned() {
             // A question and a task are about the stage.
-            Some(Show::Timeline | Show::History) if self.is_at_question => Show::Stage,
+            Some(Show::Timeline | Show::History | Show::Alike(_)) if self.is_at_question => {
+                Show::Stage
+            }
             // The learner must see where to place a fault, so the other machines are hidden only at the question.
             Some(Show::Only(_)) if !self.is_at_question && self.after_faults().is_some() => {
                 Show::Stage
             }
             Some(written) => written,
+            None if self.alike_to().is_some() => Show::Stage,
             None if self.review_task() == Some(ReviewTask::Break) => lines,
             None if self.is_at_question && self.asks_apart() => Show::Stage,
             None if self.is_damage() || self.begins_cure() || self.is_cured_at_end() => lines,
@@ -39,6 +41,10 @@ impl LessonState {
             None if self.timeline().world().interleaves() => lines,
             None => Show::Stage,
         }
+    }
+
+    fn written_show(&self, page: usize) -> Option<&Show> {
+        self.shows.get(self.pages[page].part?)?.as_ref()
     }
 
     /// Tells whether the timeline takes the stage's place.
@@ -62,8 +68,41 @@ impl LessonState {
     /// Returns the machine from whose viewpoint the learner answers, while the other machines are hidden.
     pub fn viewpoint(&self) -> Option<NodeId> {
         let Show::Only(name) = self.show() else { return None };
-        let node = self.timeline().world().names().iter().position(|known| *known == name)?;
-        (self.is_on_its_way() && self.position() <= self.target()).then_some(NodeId(node as u8))
+        self.node_named(&name).filter(|_| self.is_on_its_way() && self.position() <= self.target())
+    }
+
+    /// Returns the machine whose inputs are listed beside the stage. They are there for the whole of a `show only`
+    /// part, so that no machine moves when its question comes.
+    pub fn seen_as(&self) -> Option<NodeId> {
+        match self.written_show(self.at)? {
+            Show::Only(name) if !self.prologue && !self.is_at_fix && self.interlude.is_none() => {
+                self.node_named(name)
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns the machine whose look-alike runs take the stage's place: by `show alike`, or on the screen that answers
+    /// the question of a `show only` part.
+    pub fn alike_to(&self) -> Option<NodeId> {
+        if self.prologue || self.is_at_fix || self.is_at_question || self.own_try.is_some() {
+            return None;
+        }
+        let written = if self.interlude.is_none() { self.written_show(self.at) } else { None };
+        let before = self
+            .at
+            .checked_sub(1)
+            .filter(|page| self.part(*page).is_some_and(|part| part.question.is_some()));
+        match (written, before.and_then(|page| self.written_show(page))) {
+            (Some(Show::Alike(name)), _) => self.node_named(name),
+            (None, Some(Show::Only(name))) if self.is_at_answer() => self.node_named(name),
+            _ => None,
+        }
+    }
+
+    fn node_named(&self, name: &str) -> Option<NodeId> {
+        let node = self.timeline().world().names().iter().position(|known| known == name)?;
+        Some(NodeId(node as u8))
     }
 
     /// Tells whether this is the last part about the mistake, which names the line to blame.

@@ -15,6 +15,7 @@ impl Icon {
     pub(crate) const CROWN: Icon = Icon("M4 18L3 7l5 4l4-6l4 6l5-4l-1 11z");
     pub(crate) const OPENED: Icon = Icon("M3 10l9-7l9 7v11H3zM3 10l9 6l9-6");
     pub(crate) const MAIL: Icon = Icon("M3 6h18v13H3zM3 7l9 7l9-7");
+    pub const EYE: Icon = Icon("M2 12c5-9 15-9 20 0c-5 9-15 9-20 0M12 9.5a2.5 2.5 0 1 0 .1 0");
     pub const PAUSE: Icon = Icon("M9 6v12M15 6v12");
     pub const RESUME: Icon = Icon("M8 5l11 7l-11 7z");
     pub const POWER: Icon = Icon("M12 3v8M7 6.5a8 8 0 1 0 10 0");

@@ -83,7 +83,7 @@ impl FaultMenu<'_> {
         let run = self.run.look();
         Some(MenuContent {
             title: narrate::shown_names(self.lang, run.world()).get(node.index())?.clone(),
-            usual: self.for_node(node, length),
+            usual: self.see_as(node).into_iter().chain(self.for_node(node, length)).collect(),
             node: Some(node),
             waiting: run.world().world().node_ids().collect(),
             ..MenuContent::default()

@@ -21,7 +21,9 @@ use faultline_protocols::simulation::{FlightView, Health};
 use super::PlayerMessage;
 use super::free_play::cluster;
 use super::run::Run;
+use super::see_as::SeeAsMessage;
 
+const SEE_AS: Text = Text::new("See as {}", "以 {} 的视角看");
 const TIME_OUT: Text = Text::new("Time out now", "立即超时");
 const RESTART: Text = Text::new("Restart {}", "重启 {}");
 pub(crate) const FIRE_NOW: Text = Text::new("Fire now", "立即触发");
@@ -113,6 +115,15 @@ impl FaultMenu<'_> {
     fn reconnect(&self, partition: &Partition) -> MenuChoice {
         let heals: Vec<_> = partition.cuts().map(|(from, to)| Action::Heal(from, to)).collect();
         self.choice(Icon::TICK, words::RECONNECT, "", &heals)
+    }
+
+    /// Offers a machine's own view, unless a lesson hides the other machines already.
+    fn see_as(&self, node: NodeId) -> Option<MenuChoice> {
+        let is_veiled =
+            self.run.lesson_state().is_some_and(|lesson_state| lesson_state.viewpoint().is_some());
+        let text = fill(SEE_AS.say(self.lang), &[self.name(node)]);
+        let message = PlayerMessage::SeeAs(SeeAsMessage::Open(node));
+        (!is_veiled).then(|| MenuChoice::of_message(Icon::EYE, text, message))
     }
 
     pub(crate) fn for_node(&self, node: NodeId, lasts: Span) -> Vec<MenuChoice> {

@@ -77,6 +77,9 @@ fn a_machine_has_three_faults_and_its_clock_and_links_lie_two_levels_deeper() {
         let (page, node) = (open(&format!("playground/{protocol}")), NodeId(1));
         let menu = FaultMenu { run: page.run(), lang: Lang::En };
         assert_eq!(texts(menu.for_node(node, Span::s(15))), ["Crash", "Pause 15 s", "Cut off"]);
+        let usual =
+            menu.content(&MenuSubject::Selected(Selection::Node(node)), Span::s(15)).unwrap().usual;
+        assert!(usual.len() == 4 && usual[0].text.starts_with("See as "));
         let more = texts(menu.rare_for_node(node));
         assert!(more[0] == "Pause for good" && more.len() <= 6, "{more:?}");
         let parts = texts(menu.for_parts_of_node(node));

@@ -152,7 +152,12 @@ pub(super) fn button(
             }
         }
     };
-    choice.button(if is_asked(&props.run, choice) { "asked" } else { "" }, onclick.into())
+    let class = match choice.message {
+        PlayerMessage::SeeAs(_) => "request whole-row",
+        _ if is_asked(&props.run, choice) => "asked",
+        _ => "",
+    };
+    choice.button(class, onclick.into())
 }
 
 /// Tells whether a choice is the fault that a lesson asks for.

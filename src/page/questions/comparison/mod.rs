@@ -15,7 +15,6 @@ use faultline_engine::words::Text;
 use faultline_engine::{BranchId, Timeline};
 use faultline_lab::rivals::RivalScript;
 
-use super::picture_link::played_link;
 use crate::page::base::route::Route;
 use crate::page::player::cx::PageCx;
 use crate::page::player::diagram::comparison::{RivalKind, RunComparison};
@@ -23,6 +22,7 @@ use crate::page::player::free_play::moves::seek_result;
 use crate::page::player::panel::{Coverage, Escaped, Panel};
 use crate::page::player::run::Run;
 use crate::page::player::runs::RunId;
+use crate::page::player::scripts::played_link;
 use crate::page::player::{Player, PlayerMessage};
 use list::{RivalList, open_rival_list, run_before};
 

@@ -22,7 +22,6 @@ use faultline_lab::message::{FromWorker, Topic};
 use faultline_lab::weak_spots::{MapRow, SpotMap, SpotsAsk, words};
 use faultline_lessons::mistakes::{MistakeId, spot_plan};
 
-use super::picture_link::played_link;
 use crate::page::base::jobs::{Job, WorkerNews};
 use crate::page::base::notice::Notice;
 use crate::page::base::route::{Route, WEAK_SPOTS};
@@ -32,6 +31,7 @@ use crate::page::player::free_play::Guide;
 use crate::page::player::panel::{Coverage, Escaped, Panel};
 use crate::page::player::run::Run;
 use crate::page::player::saved_timeline::SavedTimeline;
+use crate::page::player::scripts::played_link;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum SpotsMessage {

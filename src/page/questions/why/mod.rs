@@ -20,13 +20,13 @@ use faultline_lessons::Interlude;
 use faultline_pictures::explanation::Explanation;
 use faultline_protocols::ledger::Law;
 
-use super::picture_link::played_link;
 use super::sheet::panel::visit_finding;
 use crate::page::base::route::Route;
 use crate::page::player::cx::{Effect, PageCx};
 use crate::page::player::listing::why_marks::WhyMarks;
 use crate::page::player::panel::{Coverage, Escaped, Panel};
 use crate::page::player::run::{self, Run};
+use crate::page::player::scripts::played_link;
 use crate::page::player::{Player, PlayerMessage};
 use stepping::{step_in_why, turn_in_why};
 

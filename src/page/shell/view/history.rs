@@ -5,6 +5,7 @@ use std::cell::RefCell;
 use crate::page::base::choices::DisplayMode;
 use crate::page::base::route::Route;
 use crate::page::player::film::FILMS;
+use crate::page::player::see_as::asked_see_as;
 use crate::page::questions::comparison::compared;
 use crate::page::questions::why::asked_why;
 use crate::page::shell::saved::local_storage;
@@ -16,8 +17,8 @@ struct HistoryEntry {
     route: Route,
     /// The route, or the address of a map, a comparison or an explanation.
     fragment: String,
-    compares: bool,
-    explains: bool,
+    /// Whether a comparison, Why? and See as are open.
+    pictures: [bool; 3],
     /// Whether the query has `present`.
     presents: bool,
     title: String,
@@ -49,9 +50,9 @@ pub(crate) fn begin(state: &State) {
 /// Updates the address and the title after a change of state.
 ///
 /// Adds a history entry for another home, lesson or protocol, unless the change came from the
-/// address bar. A comparison, Why?, and the lesson after the first screen also get an entry.
+/// address bar. A comparison, Why?, See as, and the lesson after the first screen also get an entry.
 pub(crate) fn note(state: &State) {
-    let route = state.route();
+    let (route, player) = (state.route(), state.player());
     let title = if route.in_bar().is_empty() {
         "Faultline".into()
     } else {
@@ -59,8 +60,11 @@ pub(crate) fn note(state: &State) {
     };
     let new = HistoryEntry {
         fragment: state.picture_address().unwrap_or_else(|| route.in_bar()),
-        compares: compared(state.player()).is_some(),
-        explains: asked_why(state.player()).is_some(),
+        pictures: [
+            compared(player).is_some(),
+            asked_why(player).is_some(),
+            asked_see_as(player).is_some(),
+        ],
         route,
         presents: state.cx.window.mode == DisplayMode::Presented,
         title,
@@ -82,7 +86,7 @@ pub(crate) fn note(state: &State) {
         new.write(
             may_add
                 && (leaves_film
-                    || (old.compares, old.explains) != (new.compares, new.explains)
+                    || old.pictures != new.pictures
                     || old.route.without_part() != new.route.clone().without_part()),
         );
     }

@@ -19,6 +19,7 @@ use crate::page::player::drag::view::tray;
 use crate::page::player::inspect::rule::use_sources;
 use crate::page::player::inspect::view::{drawer, use_sight_of_drawer};
 use crate::page::player::listing::panel::CodePanel;
+use crate::page::player::see_as::SeeAs;
 use crate::page::player::view::board::{BoardProps, board};
 use crate::page::player::view::divider::Divider;
 use crate::page::player::view::stage::{stage_place, timeline_place, use_sight_of_lane};
@@ -80,7 +81,8 @@ pub(crate) fn RunScreenView(props: &RunScreenProps) -> Html {
     let panes = use_panes(screen, cx);
     let ending = use_before_and_after(&screen.player, cx, panes.is_ending);
     use_sight_of_lane(&place, size, &screen.player, cx);
-    use_sight_of_drawer(screen.player.inspected(cx).is_some());
+    let shows_machines = screen.player.shows_machines(cx);
+    use_sight_of_drawer(screen.player.inspected(cx).is_some(), shows_machines);
     let list = use_steps(&screen.player, cx);
     let beside = use_mut_ref(|| None);
 
@@ -157,7 +159,10 @@ pub(crate) fn RunScreenView(props: &RunScreenProps) -> Html {
         screen.shows_more(cx).then_some("more"),
         sheet.as_ref().is_some_and(|sheet| sheet.is_wide()).then_some("wide"),
         screen.player.is_story_covered().then_some("asks"),
-        screen.player.inspected(cx).is_none().then_some("no-tools"),
+        (screen.player.inspected(cx).is_none() || shows_machines).then_some("no-tools"),
+        // Why?, a sheet and a comparison need the whole height.
+        (shows_machines && shows_story(&screen.player) && compared(&screen.player).is_none())
+            .then_some("side-by-side"),
         (cx.dialog() == Some(Dialog::Settings)).then_some("beside-settings"),
         screen.player.is_scrubbing().then_some("dragged"),
         screen.run(cx).is_at_prologue().then_some("prologue"),
@@ -167,6 +172,7 @@ pub(crate) fn RunScreenView(props: &RunScreenProps) -> Html {
         panes.is_ending.then_some("ending"),
         (has_maps || has_history).then_some("mapped"),
         run.lesson_state().and_then(|lesson_state| lesson_state.viewpoint()).map(|_| "veiled"),
+        screen.player.panel::<SeeAs>().and_then(|see_as| see_as.class()),
         screen.player.shows_goal_lanes(cx).then_some("at-goal"),
         screen.player.has_tray(cx).then_some("has-tray"),
         held.as_deref().map(HeldFault::classes),

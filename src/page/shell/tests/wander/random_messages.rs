@@ -29,6 +29,7 @@ use crate::page::player::flow::Hold;
 use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::player::inspect::InspectTab;
 use crate::page::player::preferences::PreferencesMessage;
+use crate::page::player::see_as::SeeAsMessage;
 use crate::page::questions::comparison::list::RivalList;
 use crate::page::questions::comparison::{CompareMessage, OpenComparison};
 use crate::page::questions::sheet::panel::SheetMessage;
@@ -113,6 +114,7 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<AnyMessage> {
         61 if is_free => FreePlayMessage::Resize(3 + nth as u64).into(),
         62 if is_free => FreePlayMessage::ToggleStream.into(),
         63 if is_free => FreePlayMessage::DepositAt(NodeId(1)).into(),
+        64 if nth == 2 => SeeAsMessage::Open(NodeId(1)).into(),
         64 if nth == 1 => WhyMessage::Toggle { law: String::new(), found: None }.into(),
         64 => PlayerMessage::KeyMoment { onward: nth > 0 }.into(),
         66 => SpotsMessage::Open.into(),
