@@ -80,6 +80,15 @@ fn a_story_calls_each_machine_as_its_card_does() {
 }
 
 #[test]
+fn a_wallets_story_does_not_call_app_a_a_server() {
+    for lesson in all().iter().filter(|lesson| lesson.is_in(&faultline_protocols::wallet::ARENA)) {
+        for text in prose(lesson) {
+            assert!(!text.contains("server") && !text.contains("服务器"), "{text}");
+        }
+    }
+}
+
+#[test]
 fn no_story_explains_the_screen() {
     let english =
         ["Timeline", "Tools ›", "the stage", " lane", "ledger turns", "bubble", "envelope"];

@@ -39,8 +39,8 @@ const HOW: Text = Text::new(
     "把一个故障拖到运行上。也可以单步运行，再点击机器或信封。",
 );
 const HOW_IN_SQL: Text = Text::new(
-    "Each server has a button for its next statement. Find an order of them that does the damage.",
-    "每台服务器都有一个按钮，用来执行它的下一条语句。找出会出错的执行顺序。",
+    "Each “Run” button runs its machine’s next statement. Find an order that does the damage.",
+    "点击一台机器上的“执行”，就执行它的下一条语句。找出会出错的执行顺序。",
 );
 const HELD: Text = Text::new(
     "This run does not do that damage. Step back or start again. If a machine is stopped, bring it back.",

@@ -21,7 +21,7 @@ const IN_WORDS: Text = Text::new("Tell me how", "告诉我怎么做");
 const NO_HINT: Text = Text::new("Hide the hint", "收起提示");
 const ON_MAP: Text = Text::new("The thick marks reach the goal.", "粗标记处能达成目标。");
 const IN_TURNS: Text =
-    Text::new("Press “Run” on the server that goes next.", "想让哪台服务器先走，就点它的“执行”。");
+    Text::new("Press “Run” on whichever goes next.", "想让谁先走，就点它的“执行”。");
 const OTHER_HARM: Text = Text::new("It does harm, but not the goal’s. {}", "出的是另一种问题。{}");
 
 #[inline(never)]
