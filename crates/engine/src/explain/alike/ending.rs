@@ -79,7 +79,7 @@ impl Alike {
         own.seek(now);
         let change = if fault.is_some() { Change::Joined } else { Change::TakenAway };
         self.others.push(OtherRun { run: other, change, fault, difference: None });
-        (self.own, self.fault) = (own, later.first().map(|fault| fault.step));
+        (self.own, self.fault) = (own, later.first().map(|fault| fault.step).or(self.fault));
         true
     }
 }

@@ -3,7 +3,7 @@
 use faultline_kernel::{NodeId, sorted};
 use faultline_protocols::Role;
 use faultline_protocols::commit::event::{ABORTS, COMMITS};
-use faultline_protocols::ledger::{Booked, Cents, Claimed, PaymentId};
+use faultline_protocols::ledger::{Booked, Booking, Cents, Claimed, Law, PaymentId};
 use faultline_protocols::simulation::{Event, Simulation};
 
 use crate::Timeline;
@@ -20,8 +20,12 @@ pub(super) enum Rank {
 /// A question about a run whose answer is a number. For most, that is 1 for yes and 0 for no.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Fact {
-    /// How often a node has booked this amount for a payment.
+    /// How often a bank has booked this amount, as one leg of a transfer.
     Booked(PaymentId, Cents),
+    /// How often a replica has credited a deposit.
+    Credited(PaymentId),
+    /// How often any other payment has been made. It is about no node.
+    Made(PaymentId),
     /// A node's decision on a transfer: 1 to commit, and -1 to abort.
     Decided(PaymentId),
     /// Whether a node holds the lock.
@@ -52,7 +56,7 @@ pub(crate) struct Difference {
 impl Difference {
     pub(super) fn rank(&self) -> Rank {
         match self.fact {
-            Fact::Booked(..) => Rank::Money,
+            Fact::Booked(..) | Fact::Credited(_) | Fact::Made(_) => Rank::Money,
             Fact::Decided(_) => Rank::Decision,
             Fact::Holds | Fact::Leads => Rank::Holder,
             Fact::Promised | Fact::Stores(_) | Fact::WorksOn(_) | Fact::Shows(_) => Rank::Work,
@@ -78,16 +82,21 @@ impl Facts {
 
     pub(super) fn of(world: &Simulation, events: &mut dyn Iterator<Item = &Event>) -> Facts {
         let (score, mut facts) = (world.score(), Facts(Vec::new()));
+        let has_legs = world.laws().contains(&Law::A_TRANSFER_IS_ATOMIC);
         for payment in &score.books.payments {
-            for booking in payment.booked(Booked::Done) {
-                *facts.answer(Fact::Booked(payment.id, booking.amount), booking.at) += 1;
-            }
-            for booking in payment.bookings.iter().filter(|booking| booking.amount != Cents(0)) {
-                if world.role(booking.at) == Some(Role::Replica) {
-                    *facts.answer(Fact::Stores(payment.id), booking.at) = 1;
+            for &Booking { at, amount, state } in &payment.bookings {
+                let done = i64::from(state == Booked::Done);
+                if has_legs {
+                    *facts.answer(Fact::Booked(payment.id, amount), at) += done;
+                } else if world.role(at) == Some(Role::Replica) {
+                    *facts.answer(Fact::Credited(payment.id), at) += done;
+                    *facts.answer(Fact::Stores(payment.id), at) = 1;
+                } else {
+                    *facts.answer(Fact::Made(payment.id), NodeId(0)) = payment.times().into();
                 }
             }
         }
+        facts.0.retain(|(.., answer)| *answer != 0);
         for event in events.filter(|event| Facts::is_decision(event)) {
             let transfer = PaymentId(event.number("transfer").unwrap_or(0) as u32);
             *facts.answer(Fact::Decided(transfer), event.node) =

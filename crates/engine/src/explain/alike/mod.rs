@@ -144,7 +144,10 @@ impl Alike {
         let mut alike = Alike::find(&before, machine);
         let inputs = Inputs::of(run, machine);
         let mut probes = std::mem::take(&mut alike.probes).into_iter();
-        alike.others.retain(|_| probes.next().is_some_and(|mut probe| !probe.catch_up(&inputs)));
+        alike.others.retain(|other| {
+            let anew = || Probe::new(&Rc::new(Origin::of(&other.run, None)));
+            !probes.next().unwrap_or_else(anew).catch_up(&inputs)
+        });
         Some(alike)
     }
 

@@ -20,13 +20,20 @@ fn node(run: &Timeline, name: &str) -> NodeId {
     NodeId(run.world().names().iter().position(|known| known == name).unwrap() as u8)
 }
 
-/// Plays on until a timer of the machine fires.
-fn until_time_out(mut run: Timeline, machine: &str) -> Timeline {
-    let machine = Some(node(&run, machine));
+fn until_next_step_of(mut run: Timeline, machine: &str) -> Timeline {
     loop {
         run.step().unwrap();
-        let record = run.record(run.position()).unwrap();
-        if record.node == machine && record.fired.is_some() {
+        if run.index().node(run.position()) == Some(node(&run, machine)) {
+            return run;
+        }
+    }
+}
+
+/// Plays on until a timer of the machine fires.
+fn until_time_out(mut run: Timeline, machine: &str) -> Timeline {
+    loop {
+        run = until_next_step_of(run, machine);
+        if run.record(run.position()).unwrap().fired.is_some() {
             return run;
         }
     }
@@ -98,6 +105,8 @@ fn assert_looks_alike(run: &Timeline, alike: &Alike) {
         }
         match &offered.difference {
             Some(difference) => {
+                let (_, fact) = other_caption(Lang::En, alike, offered);
+                assert!(!own_caption(Lang::En, alike).1.contains(&fact), "{fact}: {script}");
                 assert_eq!(answer(run, difference), difference.own, "{difference:?}: {script}");
                 assert_eq!(
                     answer(&other, difference),
@@ -127,11 +136,9 @@ fn answer(run: &Timeline, difference: &Difference) -> i64 {
         return Facts::of_run(run).get(difference.fact, difference.node);
     };
     let payments = run.world().books().payments;
-    let done = payments
-        .iter()
-        .filter(|payment| payment.id == id)
-        .flat_map(|payment| payment.booked(Booked::Done));
-    done.filter(|booking| (booking.at, booking.amount) == (difference.node, amount)).count() as i64
+    let Some(payment) = payments.iter().find(|payment| payment.id == id) else { return 0 };
+    let done = payment.booked(Booked::Done).filter(|booking| booking.at == difference.node);
+    done.filter(|booking| booking.amount == amount).count() as i64
 }
 
 /// Plays a protocol's requests with its classic fault, where that hurts if it does anywhere.
@@ -178,24 +185,12 @@ fn under_each_classic_fault_every_offered_run_looks_alike_and_differs_as_it_says
             let after = Vec::from_iter((fault + 1..=run.len()).filter(is_own).take(2));
             for step in before.into_iter().chain([fault]).chain(after) {
                 run.seek(step);
-                let begun = std::time::Instant::now();
                 let alike = Alike::find(&run, machine);
-                println!(
-                    "SURVEY {}/{} {} @{step} {}ms {}: {:?}",
-                    entry.arena.id,
-                    entry.id,
-                    run.world().names()[machine.index()],
-                    begun.elapsed().as_millis(),
-                    alike.tried,
-                    captions(&alike)
-                );
                 assert_looks_alike(&run, &alike);
                 offered += alike.others.len();
             }
         }
-        if offered == 0 {
-            println!("NONE {}", entry.id);
-        }
+        assert!(offered > 0, "{}", entry.id);
     }
 }
 
@@ -247,12 +242,8 @@ fn a_bank_in_doubt_cannot_tell_a_commit_from_an_abort() {
 
 #[test]
 fn the_other_banks_answer_rules_out_that_it_has_committed_but_not_that_the_coordinator_has() {
-    let mut run = in_doubt();
+    let run = until_next_step_of(in_doubt(), "bank-north");
     let bank = node(&run, "bank-north");
-    run.step().unwrap();
-    while run.index().node(run.position()) != Some(bank) {
-        run.step().unwrap();
-    }
     let ruled_out = Alike::ruled_out(&run, bank).unwrap();
     assert_eq!(
         captions(&ruled_out)[1..],
@@ -263,6 +254,17 @@ fn the_other_banks_answer_rules_out_that_it_has_committed_but_not_that_the_coord
     for fact in ["has decided to commit.", "has decided to abort."] {
         assert!(others.iter().any(|caption| caption.ends_with(fact)), "{others:?}");
     }
+}
+
+#[test]
+fn commit_rules_out_that_the_coordinator_crashes_before_it_decides() {
+    let prepared =
+        play(&format!("run commit/two-phase\n{TRANSFER}\nplay until bank-north promises"));
+    let offered = seen_as(&prepared, "bank-north");
+    let run = until_next_step_of(prepared, "bank-north");
+    let ruled_out = Alike::ruled_out(&run, node(&run, "bank-north")).unwrap();
+    assert_eq!(captions(&ruled_out), offered);
+    assert_eq!(ruled_out_by(Lang::En, &run), "Ruled out by “COMMIT” from the coordinator.");
 }
 
 #[test]
@@ -278,28 +280,27 @@ fn a_follower_cannot_tell_a_dead_leader_from_one_that_is_cut_off() {
 }
 
 #[test]
-fn a_holder_cannot_tell_whether_a_pause_will_follow_its_read() {
-    let script = "run lock/redis\nat 0s submit order 42\nplay until worker-a acquires";
-    let mut run = play(script);
-    let worker = node(&run, "worker-a");
-    run.step().unwrap();
-    while run.index().node(run.position()) != Some(worker) {
-        run.step().unwrap();
-    }
-    println!("{:?} {:?}", run.record(run.position()), seen_as(&run, "worker-a"));
-    let mut run = play(script);
-    println!("{:?}", seen_as(&run, "worker-a"));
+fn a_holder_reads_the_same_with_and_without_a_later_pause() {
+    let setup =
+        "run lock/redis\nset fencing off\nat 0s submit order 42\nplay until worker-a acquires";
+    let mut run = until_next_step_of(play(setup), "worker-a");
     let read = run.position();
-    run.give(Span::ZERO, &Instruction::Do(Action::Pause(worker)), Some(Span::s(40))).unwrap();
+    assert_eq!(run.record(read).unwrap().arrived.as_ref().unwrap().text, "200 unpaid");
+    let calm = "No fault follows. In the end: Order 42 charged once.";
+    let paused = "Next, worker-a is paused for 40 s. In the end: Order 42 charged twice.";
+    assert_eq!(seen_as(&run, "worker-a"), [calm, paused]);
+
+    let pause = Instruction::Do(Action::Pause(node(&run, "worker-a")));
+    run.give(Span::ZERO, &pause, Some(Span::s(40))).unwrap();
     run.seek(read);
-    assert_eq!(seen_as(&run, "worker-a"), [""]);
+    assert_eq!(seen_as(&run, "worker-a"), [paused, calm]);
 }
 
 #[test]
-fn a_machine_that_has_heard_the_decision_is_offered_nothing_and_told_what_was_tried() {
-    let run = play(&format!("run commit/card\n{TRANSFER}\nplay until quiet"));
-    let alike = Alike::find(&run, node(&run, "gateway"));
-    assert!(alike.others.is_empty());
+fn a_coordinator_with_all_acknowledgements_is_offered_nothing_and_told_what_was_tried() {
+    let run = play(&format!("run commit/two-phase\n{TRANSFER}\nplay until quiet"));
+    let alike = Alike::find(&run, node(&run, "transfers"));
+    assert_eq!(captions(&alike), ["Nothing has failed. "]);
     assert!(tried(Lang::En, &alike).starts_with(&format!("Tried {} runs", alike.tried)));
 }
 

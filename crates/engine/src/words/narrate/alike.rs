@@ -9,7 +9,7 @@ use faultline_protocols::weakness::SpotFault;
 use super::faults::fault_clause;
 use super::fragments::{name, quoted, sentence, span, subject};
 use super::labels::phrase;
-use super::money::{news_of_run, request_name, times};
+use super::money::{news_of_run, payment_outcome, request_name, times};
 use super::names::spoken_names;
 use crate::explain::alike::facts::{Difference, Fact};
 use crate::explain::alike::{Alike, Change, OtherRun};
@@ -36,7 +36,9 @@ pub fn own_caption(lang: Lang, alike: &Alike) -> (String, String) {
 
 /// Returns the two sentences above another run: its fault, and the fact in which it differs.
 pub fn other_caption(lang: Lang, alike: &Alike, other: &OtherRun) -> (String, String) {
-    let is_further = other.change == Change::Joined && alike.fault.is_some();
+    // "Next" says enough of a fault that comes after the user's.
+    let is_beside = |own: usize| !alike.differs_later() || own > alike.own.position();
+    let is_further = other.change == Change::Joined && alike.fault.is_some_and(is_beside);
     let fault = match other.fault {
         Some(step) => fault(lang, &other.run, step, is_further),
         None if alike.differs_later() => no_fault(lang, true),
@@ -86,12 +88,13 @@ pub fn ruled_out_by(lang: Lang, run: &Timeline) -> String {
                 &[&message, &sender],
             )
         }
-        None => say(
+        None if record.is_some_and(|record| record.fired.is_some()) => say(
             lang,
-            "Ruled out by the silence: in that run, a message would have come by now.",
-            "已排除：在那次运行里，此时应该已经收到消息了。",
+            "Ruled out by its timer, which has fired on time with no message before it.",
+            "已排除：定时器按时触发，而在此之前没有收到消息。",
             &[],
         ),
+        None => say(lang, "Ruled out by its latest step.", "它的最新一步排除了这种可能。", &[]),
     }
 }
 
@@ -121,8 +124,8 @@ fn fault(lang: Lang, run: &Timeline, step: usize, is_further: bool) -> String {
     let clause = own_words.or_else(|| fault_clause(lang, &names, &*run.record(step)?));
     let mut clause = clause.unwrap_or_default();
     let lead = match (is_ahead, is_further) {
-        (true, _) => Text::new("Next, {}", "接下来，{}"),
-        (false, true) => Text::new("Also, {}", "此外，{}"),
+        (true, false) => Text::new("Next, {}", "接下来，{}"),
+        (_, true) => Text::new("Also, {}", "此外，{}"),
         (false, false) => return sentence(lang, &clause),
     };
     if clause.starts_with("A ") || clause.starts_with("The ") {
@@ -154,7 +157,8 @@ fn node_fault(lang: Lang, run: &Timeline, names: &[String], fault: &RunFault) ->
         fault.lasts.is_some_and(|lasts| run.index().time(fault.strikes) + lasts <= run.now());
     let text = match fault.kind(run) {
         SpotFault::Crash(_) | SpotFault::CrashForGood => match run.world().health(fault.victim) {
-            _ if is_ahead => Text::new("{} crashes", "{}崩溃"),
+            _ if is_ahead && fault.lasts.is_some() => Text::new("{} is down for {}", "{}宕机 {}"),
+            _ if is_ahead => Text::new("{} crashes for good", "{}崩溃，不再重启"),
             Some(Health::Down) => Text::new("{} has crashed", "{}崩溃了"),
             _ => Text::new("{} has crashed and restarted", "{}崩溃后重启了"),
         },
@@ -179,69 +183,50 @@ fn who(lang: Lang, names: &[String], node: NodeId) -> String {
 fn fact(lang: Lang, run: &Timeline, difference: &Difference, answer: i64) -> String {
     let world = run.world();
     let who = who(lang, &spoken_names(lang, world), difference.node);
-    let request = |id| request_name(lang, run.setup().entry.arena, world.calls(), id);
-    let amount = |cents: Cents| Cents(cents.0.saturating_abs()).to_string();
-    let (text, detail) = match (difference.fact, answer) {
-        (Fact::Booked(_, cents), 0) if cents.0 < 0 => {
-            (Text::new("{} has not debited {}", "{}没有扣款 {}"), amount(cents))
+    let (arena, books) = (run.setup().entry.arena, world.books());
+    let request = |id| request_name(lang, arena, world.calls(), id);
+    let text = match (difference.fact, answer) {
+        (Fact::Made(id), _) => {
+            let payment = books.payments.iter().find(|payment| payment.id == id);
+            let outcome = payment.map(|payment| payment_outcome(lang, arena, payment).0);
+            return sentence(lang, &format!("{} {}", request(id), outcome.unwrap_or_default()));
         }
-        (Fact::Booked(_, cents), 0) => {
-            (Text::new("{} has not credited {}", "{}没有入账 {}"), amount(cents))
+        (Fact::Booked(_, Cents(..0)), 0) => Text::new("{} has not debited {}", "{}没有扣款 {}"),
+        (Fact::Booked(_, Cents(..0)), _) => Text::new("{} has debited {}", "{}已扣款 {}"),
+        (Fact::Booked(..) | Fact::Credited(_), 0) => {
+            Text::new("{} has not credited {}", "{}没有入账 {}")
         }
-        (Fact::Booked(_, cents), _) if cents.0 < 0 => {
-            (Text::new("{} has debited {}", "{}已扣款 {}"), amount(cents))
-        }
-        (Fact::Booked(_, cents), _) => {
-            (Text::new("{} has credited {}", "{}已入账 {}"), amount(cents))
-        }
-        (Fact::Decided(_), 0) => {
-            (Text::new("{} has not decided", "{}还没有做出决定"), String::new())
-        }
-        (Fact::Decided(_), 1) => {
-            (Text::new("{} has decided to commit", "{}已决定提交"), String::new())
-        }
-        (Fact::Decided(_), _) => {
-            (Text::new("{} has decided to abort", "{}已决定回滚"), String::new())
-        }
-        (Fact::Holds, 0) => (Text::new("{} does not hold the lock", "{}没有持有锁"), String::new()),
-        (Fact::Holds, _) => (Text::new("{} holds the lock", "{}持有锁"), String::new()),
-        (Fact::Leads, 0) => (Text::new("{} does not lead", "{}不是领导者"), String::new()),
-        (Fact::Leads, _) => {
-            (Text::new("{} believes that it leads", "{}认为自己是领导者"), String::new())
-        }
-        (Fact::Promised, 0) => {
-            (Text::new("{} holds no money back", "{}没有冻结资金"), String::new())
-        }
-        (Fact::Promised, _) => (
-            Text::new("{} has promised, and waits for the decision", "{}已做出承诺，在等最终决定"),
-            String::new(),
-        ),
-        (Fact::Stores(_), 0) => {
-            (Text::new("{} has not stored the deposit", "{}没有保存这笔存款"), String::new())
-        }
-        (Fact::Stores(_), _) => {
-            (Text::new("{} has stored the deposit", "{}已保存这笔存款"), String::new())
-        }
-        (Fact::WorksOn(_), 0) => {
-            (Text::new("{} does not have the task", "{}没有拿到任务"), String::new())
-        }
-        (Fact::WorksOn(_), _) => (Text::new("{} has the task", "{}拿到了任务"), String::new()),
-        (Fact::Shows(balance), 0) => {
-            (Text::new("{} does not have the balance {}", "{}里没有余额 {}"), balance.to_string())
-        }
-        (Fact::Shows(balance), _) => {
-            (Text::new("{} has the balance {}", "{}里的余额是 {}"), balance.to_string())
-        }
+        (Fact::Booked(..) | Fact::Credited(_), _) => Text::new("{} has credited {}", "{}已入账 {}"),
+        (Fact::Decided(_), 0) => Text::new("{} has not decided", "{}还没有做出决定"),
+        (Fact::Decided(_), 1) => Text::new("{} has decided to commit", "{}已决定提交"),
+        (Fact::Decided(_), _) => Text::new("{} has decided to abort", "{}已决定回滚"),
+        (Fact::Holds, 0) => Text::new("{} does not hold the lock", "{}没有持有锁"),
+        (Fact::Holds, _) => Text::new("{} holds the lock", "{}持有锁"),
+        (Fact::Leads, 0) => Text::new("{} does not lead", "{}不是领导者"),
+        (Fact::Leads, _) => Text::new("{} believes that it leads", "{}认为自己是领导者"),
+        (Fact::Promised, 0) => Text::new("{} is bound by no promise", "{}没有待兑现的承诺"),
+        (Fact::Promised, _) => Text::new("{} waits for the decision", "{}在等最终决定"),
+        (Fact::Stores(_), 0) => Text::new("{} has not stored {}", "{}没有保存 {}"),
+        (Fact::Stores(_), _) => Text::new("{} has stored {}", "{}已保存 {}"),
+        (Fact::WorksOn(_), 0) => Text::new("{} does not have {}", "{}手上没有 {}"),
+        (Fact::WorksOn(_), _) => Text::new("{} has {}", "{}手上有 {}"),
+        (Fact::Shows(_), 0) => Text::new("{} does not have the balance {}", "{}里没有余额 {}"),
+        (Fact::Shows(_), _) => Text::new("{} has the balance {}", "{}里的余额是 {}"),
     };
-    let mut clause = fill(text.say(lang), &[who, detail]);
+    let object = match difference.fact {
+        Fact::Booked(_, amount) => Cents(amount.0.saturating_abs()).to_string(),
+        Fact::Shows(balance) => balance.to_string(),
+        Fact::Credited(id) | Fact::Stores(id) | Fact::WorksOn(id) => request(id).to_lowercase(),
+        _ => String::new(),
+    };
+    let mut clause = fill(text.say(lang), &[who, object]);
     if answer > 1 {
         clause = say(lang, "{} {}", "{}，共{}", &[&clause, &times(lang, answer as u32)]);
     }
-    let payments = world.books().payments;
-    let begun = payments.iter().filter(|payment| payment.settlement != Settlement::NotSubmitted);
-    if let Fact::Booked(id, _) | Fact::Decided(id) | Fact::Stores(id) | Fact::WorksOn(id) =
-        difference.fact
-        && begun.count() > 1
+    let mut begun =
+        books.payments.iter().filter(|payment| payment.settlement != Settlement::NotSubmitted);
+    if let Fact::Booked(id, _) | Fact::Decided(id) = difference.fact
+        && begun.nth(1).is_some()
     {
         clause = say(lang, "{} ({})", "{}（{}）", &[&clause, &request(id)]);
     }
