@@ -25,8 +25,8 @@ const HEAD: f64 = 39.0;
 const INITIALS: f64 = 28.0;
 const FACT: f64 = 58.0;
 const PADDING: f64 = 6.0;
-/// The height of the legend of a leader's marks.
-const FOOT: f64 = 15.0;
+/// The height that the rows give up, so that the legend of a leader's marks fits in the bottom padding.
+const FOOT: f64 = 8.0;
 /// The minimum and maximum distance between columns. `ROW` is the same for rows.
 const COLUMN: Point = (29.0, 84.0);
 const ROW: Point = (22.0, 42.0);
@@ -107,8 +107,7 @@ pub(super) fn sizes(cast: &Cast) -> (Point, Point) {
     }
     let rows = cast.ring().iter().filter(|node| cast.needs[node.index()].cells > 0).count() as f64;
     let beside = if rows > 0.0 { 2.0 * PADDING + INITIALS + fact_width(cast) } else { 0.0 };
-    let around = HEAD + foot_height(cast) + PADDING;
-    let size = |cells: f64, row: f64| (beside + cells * rows.min(1.0), around + rows * row);
+    let size = |cells: f64, row: f64| (beside + cells * rows.min(1.0), HEAD + PADDING + rows * row);
     (size(7.0 * COLUMN.0, ROW.0), size(13.0 * COLUMN.0, ROW.1))
 }
 
@@ -119,10 +118,6 @@ fn is_roomy(cell: Rect) -> bool {
 
 fn fact_width(cast: &Cast) -> f64 {
     if cast.needs.iter().any(|need| need.has_fact) { FACT } else { 0.0 }
-}
-
-fn foot_height(cast: &Cast) -> f64 {
-    if cast.needs.iter().any(|need| need.has_followers) { FOOT } else { 0.0 }
 }
 
 /// Names the leader's two marks, in a line that starts at `(x, y)`.
@@ -167,7 +162,8 @@ impl GridDrawing {
         let columns = last.max(longest).clamp(3, ((w / COLUMN.0) as u32).max(3));
         let indexes = last.saturating_sub(columns) + 1..=last.max(columns);
         let apart = (w / f64::from(columns)).min(COLUMN.1);
-        let high = (area.h - HEAD - foot_height(&survey.cast) - PADDING) / rows.len() as f64;
+        let foot = if survey.cast.needs.iter().any(|need| need.has_followers) { FOOT } else { 0.0 };
+        let high = (area.h - HEAD - foot - PADDING) / rows.len() as f64;
         let place = |index: u32, nth: usize| Rect {
             x: x + apart * f64::from(index - indexes.start()),
             y: area.y + HEAD + high * nth as f64,
@@ -199,6 +195,8 @@ impl GridDrawing {
         }
         pen.spoken.truncate(spoken);
 
+        // An overwritten entry of the last row hangs where the legend of the marks would be.
+        let is_foot_free = rows.last().is_some_and(|(_, row)| row.overwritten.is_empty());
         let mut bounds = vec![0];
         for (nth, (node, row)) in rows.into_iter().enumerate() {
             let first = place(*indexes.start(), nth);
@@ -244,8 +242,8 @@ impl GridDrawing {
                 }
             }
         }
-        if let Some(follower) = moment.followers.first() {
-            explain_marks(&mut pen, follower, (x, area.y + area.h - PADDING - FOOT / 2.0 + 1.0));
+        if is_foot_free && let Some(follower) = moment.followers.first() {
+            explain_marks(&mut pen, follower, (x, area.y + area.h - FOOT));
         }
         for shape in pen.shapes.iter_mut().filter(|shape| shape.colour == WRONG) {
             shape.colour = moment.alarm();

@@ -90,6 +90,7 @@ impl Cast {
             need.cells = need.cells.max(theirs.cells);
             need.takes_part |= theirs.takes_part;
             need.has_fact |= theirs.has_fact;
+            need.has_followers |= theirs.has_followers;
             need.has_entries |= theirs.has_entries;
             need.has_statement |= theirs.has_statement;
             need.has_more |= theirs.has_more;

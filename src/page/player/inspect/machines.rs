@@ -147,7 +147,9 @@ struct SightOfChangeProps {
 #[component]
 fn SightOfChange(props: &SightOfChangeProps) -> Html {
     use_effect_with(props.step, |step| {
-        let changed = gloo::utils::document().query_selector(".machines .changed").ok().flatten();
+        // Elsewhere than below the run, the page itself would scroll.
+        let selector = ".side-by-side .machines .changed";
+        let changed = gloo::utils::document().query_selector(selector).ok().flatten();
         if let Some(changed) = step.and(changed) {
             let options = web_sys::ScrollIntoViewOptions::new();
             options.set_block(web_sys::ScrollLogicalPosition::Nearest);
