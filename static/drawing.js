@@ -70,8 +70,16 @@ function line(shown) {
   return element("svg", { width: WIDTH, height }, element("text", { x: MARGIN, y: height - 10, ...look }, shown.textContent));
 }
 
-/** Returns the address of an SVG file that has some parts, one below the other. */
-function file(parts) {
+/** Returns the page's font as a rule that an image can use, or nothing if the font cannot be had. */
+async function fontRule() {
+  const response = await fetch(new URL("inter.woff2", import.meta.url)).catch(() => null);
+  if (!response?.ok) return "";
+  const bytes = Array.from(new Uint8Array(await response.arrayBuffer()), (byte) => String.fromCharCode(byte));
+  return `<style>@font-face { font-family: Inter; font-weight: 100 900; src: url(data:font/woff2;base64,${btoa(bytes.join(""))}) }</style>`;
+}
+
+/** Returns the address of an SVG file that has some parts, one below the other, and then the markup `more`. */
+function file(parts, more = "") {
   let height = 0;
   for (const part of parts) {
     part.setAttribute("y", height);
@@ -79,7 +87,8 @@ function file(parts) {
   }
   const paper = element("rect", { width: "100%", height: "100%", fill: "#ffffff" });
   const whole = element("svg", { width: WIDTH, height, viewBox: `0 0 ${WIDTH} ${height}` }, paper, ...parts);
-  return `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(whole).replace(FORBIDDEN, " "))}`;
+  const text = new XMLSerializer().serializeToString(whole).replace(FORBIDDEN, " ");
+  return `data:image/svg+xml,${encodeURIComponent(text.replace(/(?=<\/svg>$)/, more))}`;
 }
 
 async function decoded(src) {
@@ -92,14 +101,14 @@ async function decoded(src) {
 export const image = (shown) => decoded(file([painted(shown)]));
 
 /** Returns the address of an SVG file with all headings and drawings in `source`. */
-export function poster(source) {
+export function poster(source, more) {
   const parts = [...source.querySelectorAll("h1, h2 > :not(:empty), svg:not(.icon, svg *, button *)")];
-  return file(parts.map((part) => (part.matches("svg") ? painted(part) : line(part))));
+  return file(parts.map((part) => (part.matches("svg") ? painted(part) : line(part))), more);
 }
 
-/** Returns the address of the same as a PNG file. */
+/** Returns the address of the same as a PNG file, in the page's font even where that is not installed. */
 export async function png(source) {
-  const picture = await decoded(poster(source));
+  const picture = await decoded(poster(source, await fontRule()));
   const canvas = Object.assign(document.createElement("canvas"), { width: picture.width * SHARPNESS, height: picture.height * SHARPNESS });
   canvas.getContext("2d").drawImage(picture, 0, 0, canvas.width, canvas.height);
   return canvas.toDataURL();

@@ -8,8 +8,9 @@ use faultline_protocols::simulation::FlightView;
 
 use super::Plan;
 use super::arrows::{door, route};
-use super::labels::Label;
+use super::labels::{Label, Rect};
 use super::route::Route;
+use super::space::HANDLE;
 use super::track::duration;
 use super::wording::{ARRIVES_IN, MESSAGE};
 
@@ -48,6 +49,13 @@ pub struct Flight {
     pub sent: usize,
     pub is_at_cut: bool,
     pub(super) short: String,
+}
+
+impl Flight {
+    /// Returns the area of the message's drag handle, which all texts avoid.
+    pub fn handle(&self) -> Rect {
+        Rect::around(if self.is_at_cut { self.route.end } else { self.end }, HANDLE, HANDLE)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -6,7 +6,7 @@ use faultline_engine::{Index, MessageLine};
 use faultline_kernel::{Action, Fate, NodeId, Span};
 
 use super::Plan;
-use super::labels::Label;
+use super::labels::{Label, Rect};
 use super::lettering::Rank;
 use super::route::Route;
 use super::wording::MESSAGE;
@@ -41,6 +41,8 @@ pub struct Arrow {
     pub name: String,
     /// The line as drawn: it stops at the edges of bars.
     pub route: Route,
+    /// The area of the drag handle that the message has while it is under way. It covers no text.
+    pub handle: Rect,
     pub colour: &'static str,
     pub rank: Rank,
     /// Whether the message answers a request from its receiver.
@@ -123,6 +125,7 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
         start: (plan.track.x(sent), from),
         end,
         route: route(plan, line, (door.unwrap_or(end.0), end.1)),
+        handle: Rect::around(end, 0.0, 0.0),
         colour: plan.colour_of_message(line),
         rank: plan.rank(step),
         is_reply: request.is_some(),
@@ -141,6 +144,7 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
 
 /// Draws a straight line from the step that sent a message to `end`.
 pub(super) fn route(plan: &Plan<'_>, line: &MessageLine, end: (f64, f64)) -> Route {
+    let end = plan.viewer.map_or(end, |viewer| viewer.end_of(plan, line, end));
     let start = (plan.track.x(line.sent as usize), plan.frame.line(line.from));
     if line.from == line.to {
         let y = start.1 - plan.cover(start, -1.0).max(plan.cover(end, -1.0));

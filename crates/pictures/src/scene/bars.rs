@@ -120,7 +120,11 @@ pub(super) fn bars(plan: &Plan<'_>) -> Vec<Bar> {
     let trouble = plan.index.news().iter().find(|(_, it)| matches!(it, News::Fault | News::Broken));
     let trouble = trouble.map_or(usize::MAX, |(step, _)| *step as usize);
     for (since, claims) in seen {
-        let (claims, since) = (contents(claims, plan.is_served), *since as usize);
+        let (mut claims, since) = (contents(claims, plan.is_served), *since as usize);
+        if let Some(viewer) = plan.viewer.filter(|viewer| since <= viewer.now) {
+            let own = claims.iter_mut().filter(|(lane, ..)| *lane == viewer.node);
+            own.for_each(|(.., status)| *status = status.unjudged());
+        }
         open.retain(|(claim, began)| {
             let goes_on = claims.contains(claim);
             if !goes_on {
@@ -198,7 +202,7 @@ fn bar(
     trouble: usize,
 ) -> Bar {
     let (lane, holder, says) = *content;
-    let last = until.unwrap_or(plan.position);
+    let last = until.unwrap_or(plan.track.last_step);
     let kind = says.kind(lane, holder, trouble <= last);
     let mut texts = said(plan, holder, says);
     // A claim's shortest text does not show that the claim is wrong, so add a marker.

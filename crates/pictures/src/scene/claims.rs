@@ -31,6 +31,19 @@ pub(crate) enum ClaimStatus {
     ShowsBut(Cents, Cents),
 }
 
+impl ClaimStatus {
+    /// Returns the claim as its own node sees it, without what contradicts it.
+    pub(crate) fn unjudged(self) -> ClaimStatus {
+        match self {
+            ClaimStatus::BelievesBut(_) => ClaimStatus::Believes,
+            ClaimStatus::BothWorkOn(task, _) => ClaimStatus::WorksOn(task),
+            ClaimStatus::Replaced(term, _) => ClaimStatus::Leads(term),
+            ClaimStatus::ShowsBut(balance, _) => ClaimStatus::Shows(balance),
+            status => status,
+        }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Contradiction {
     OnRecord(NodeId),

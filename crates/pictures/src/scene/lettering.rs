@@ -42,6 +42,7 @@ pub enum Rank {
 }
 
 /// Everything among the lanes that can have a text.
+#[derive(Default)]
 pub(super) struct Items {
     pub(super) blocks: Vec<LaneBlock>,
     pub(super) bars: Vec<Bar>,
@@ -78,7 +79,7 @@ pub(super) fn label<'a>(plan: &'a Plan<'a>, items: &mut Items, badges: &[KeyBadg
         }
         // Right after a message's label, a step's label would read as the rest of a sentence.
         for label in arrows.iter().filter_map(|arrow| arrow.label.as_ref()) {
-            space.texts.take(Rect { w: label.room.w + 28.0, ..label.room });
+            space.shapes.take(Rect { w: label.room.w + 28.0, ..label.room });
         }
         label_marks(&mut space, marks, true);
         label_marks(&mut space, marks, false);

@@ -314,6 +314,10 @@ fn on_the_way(
     let ended = arrows.iter().map(|arrow| (arrow.number, arrow.route));
     let mut all = ended.chain(flights.iter().map(|flight| (flight.number, flight.route)));
     let (_, route) = all.find(|(own, _)| Some(*own) == number && !plan.frame.is_strip)?;
+    // The sign must stay off the lane of a viewer, who does not know of the fault.
+    if plan.viewer.is_some() {
+        return Some(route.at(if route.end.0 <= x { 1.0 } else { 0.55 }));
+    }
     // At the very start of the line, the sender's bars would hide the sign.
     // In the figure of Why?, the mark has a number, which must stay left of the next.
     let least = if plan.causes.is_some() { 0.0 } else { 0.3 };

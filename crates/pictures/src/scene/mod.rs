@@ -48,6 +48,7 @@ pub use axis::{Break, Flag, Moment, Tick};
 pub use badges::KeyBadge;
 pub use bars::{Bar, BarKind};
 pub use blocks::{BlockKind, LaneBlock};
+pub use causes::viewpoint::{AlikeRun, Viewpoint};
 pub use frame::{Frame, Viewport};
 pub use lanes::{Band, Lane};
 pub use lapsed::lapsed_messages;
@@ -56,6 +57,7 @@ pub use marks::{Mark, MarkKind};
 pub use phases::Phase;
 pub use route::{Point, Route};
 pub use scale::Scale;
+pub use space::HANDLE;
 pub use story::Focus;
 pub use track::{Ahead, Track, duration, moment};
 pub use track::{Zoom, clock};
@@ -343,6 +345,9 @@ impl Scene {
         } else {
             let mut space = lettering::label(&plan, &mut items, &badges);
             phases = phases::label(&mut space, &begun);
+            for arrow in &mut items.arrows {
+                arrow.handle = space.handle(&arrow.route);
+            }
         }
         Scene { phases, ..Scene::assembled(plan, items, badges, flags) }
     }

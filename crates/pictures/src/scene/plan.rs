@@ -10,6 +10,7 @@ use faultline_protocols::simulation::{Simulation, StepRecord};
 use faultline_protocols::wording::Phrase;
 
 use super::causes::Causes;
+use super::causes::viewpoint::Viewer;
 use super::labels::Rect;
 use super::lettering::FEW_MESSAGES;
 use super::track::seconds;
@@ -41,6 +42,7 @@ pub(super) struct Plan<'a> {
     pub(super) has_pins: bool,
     /// The causes, if only they are drawn.
     pub(super) causes: Option<&'a Causes<'a>>,
+    pub(super) viewer: Option<Viewer>,
     pub(super) numbered: Option<&'a Explanation>,
     focus: &'a Focus,
     palette: Vec<&'static str>,
@@ -78,11 +80,24 @@ impl<'a> Plan<'a> {
             is_bare: sight.is_bare,
             has_pins: sight.has_pins,
             causes: None,
+            viewer: None,
             numbered: sight.numbered.as_deref(),
             focus: &sight.focus,
             palette: palette(&world),
             world,
         }
+    }
+
+    /// Takes a machine's point of view. Only that machine keeps a colour.
+    pub(super) fn see_as(&mut self, viewer: Viewer) {
+        self.viewer = Some(viewer);
+        self.palette =
+            self.nodes().map(|node| if node == viewer.node { "of-1" } else { GREY }).collect();
+    }
+
+    /// Tells whether a node's lane may show only what the node knows.
+    pub(super) fn is_viewer(&self, node: NodeId) -> bool {
+        self.viewer.is_some_and(|viewer| viewer.node == node)
     }
 
     /// Tells whether the run is drawn as a textbook's figure, with a label on each arrow.
@@ -147,6 +162,9 @@ impl<'a> Plan<'a> {
 
     /// Returns how far bars and blocks reach from a point of a lane: downwards for a `side` of 1, upwards for −1.
     pub(super) fn cover(&self, (x, y): (f64, f64), side: f64) -> f64 {
+        if self.viewer.is_some_and(|viewer| self.frame.line(viewer.node) == y) {
+            return self.frame.bar_height() / 2.0;
+        }
         let reach = |area: &Rect| {
             let off = (area.centre().1 - y) * side;
             let is_on_line = off.abs() < 0.1 && (area.x - 0.1..area.x + area.w + 2.1).contains(&x);

@@ -58,11 +58,6 @@ impl Route {
         (x + (self.end.0 - x) * part + self.bow * bend, y + (self.end.1 - y) * part - rise)
     }
 
-    /// Returns the point at which the message has its drag handle while it is under way.
-    pub fn handle(&self) -> Point {
-        self.at(0.8)
-    }
-
     /// Returns the fraction of the route that lies left of `x`.
     pub(crate) fn part_before(&self, x: f64) -> f64 {
         let halves = (1..12).map(|n| 1.0 / f64::from(1 << n));

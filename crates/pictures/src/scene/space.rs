@@ -1,19 +1,24 @@
-//! Finds free places for texts: in a bar, along an arrow, or at a point.
+//! Finds free places for texts, in a bar, along an arrow or at a point, and for the drag handles among them.
 
 use faultline_kernel::sorted;
 
 use super::labels::{APART, Face, LINE, Label, Placer, Rect, width};
 use super::route::{Point, Route};
-use super::{Items, Plan};
+use super::{Flight, Items, Plan};
 
 /// The distance between two rows of texts.
 const ROW: f64 = LINE + 2.0 * APART;
+/// The width and height of a drag handle.
+pub const HANDLE: f64 = 14.0;
+/// The fraction of its way at which a message has its drag handle, if no text is there.
+const USUAL_HANDLE: f64 = 0.8;
 
 /// The room that is left for texts.
 pub(super) struct Space<'a> {
     pub(super) plan: &'a Plan<'a>,
+    /// The areas that nothing may cover: texts, round signs, and the handles of what is still to come.
     pub(super) texts: Placer,
-    /// The areas of bars, blocks and drag handles, which only their own texts and tags may cover.
+    /// The areas of bars and blocks, which only their own texts and tags may cover.
     pub(super) shapes: Placer,
     pub(super) routes: Vec<Route>,
     /// Whether the labels of arrows stand in two rows between two lanes, rather than in the middle.
@@ -38,16 +43,36 @@ impl<'a> Space<'a> {
             marks.iter().filter(|mark| mark.has_sign).map(|mark| Rect::around(mark.at, 15.0, 15.0));
         let signs: Vec<Rect> = signs.collect();
         signs.iter().for_each(|sign| space.texts.take(*sign));
-        let grips =
-            flights.iter().map(|flight| flight.end).chain(timers.iter().map(|timer| timer.at));
-        grips.for_each(|at| space.shapes.take(Rect::around(at, 16.0, 16.0)));
+        let has_handles = !plan.is_bare && plan.causes.is_none();
+        let placer = if has_handles { &mut space.texts } else { &mut space.shapes };
+        let rings = timers.iter().map(|timer| Rect::around(timer.at, HANDLE, HANDLE));
+        flights
+            .iter()
+            .map(Flight::handle)
+            .chain(rings)
+            .for_each(|area| placer.take(area.grown(APART)));
         if plan.is_short() {
             // A run opens with its first message under way, and that has a handle too.
-            let handle = arrows.first().map(|first| Rect::around(first.route.handle(), 14.0, 14.0));
+            let handle = arrows
+                .first()
+                .map(|first| Rect::around(first.route.at(USUAL_HANDLE), HANDLE, HANDLE));
             let tips = arrows.iter().map(|arrow| Rect::around(arrow.route.end, 4.0, 0.1));
             tips.chain(handle).for_each(|area| space.shapes.take(area));
         }
         (space, signs)
+    }
+
+    /// Finds a free area on `route` for its drag handle. Among many texts that is only a dot, or has no size at all.
+    /// A handle shows only while the playhead passes, so it yields to the texts, and must be placed after them all.
+    pub(super) fn handle(&self, route: &Route) -> Rect {
+        // Nearer to the start, the handles of a broadcast would hide each other.
+        let parts = [USUAL_HANDLE, 0.9, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2, 1.0];
+        let (points, half) = (parts.map(|part| route.at(part)), HANDLE / 2.0);
+        let shapes = [(HANDLE, 0.0), (HANDLE, half), (HANDLE, -half), (half, 0.0)];
+        let mut areas = shapes.into_iter().flat_map(|(size, aside)| {
+            points.map(|(x, y)| Rect::around((x + aside, y), size, size))
+        });
+        areas.find(|area| self.texts.is_free(area)).unwrap_or(Rect::around(points[0], 0.0, 0.0))
     }
 
     fn has_room(&self, room: &Rect) -> bool {

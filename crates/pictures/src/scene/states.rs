@@ -87,7 +87,8 @@ impl LaneStates {
                 let phase = is_in_doubt.then(|| world.badge(node)).flatten();
                 let state = match phase {
                     Some(phase) => later_phase(plan, phase, first),
-                    None if claim.is_some() => None,
+                    // Who holds a row and who waits for it is on the server's card.
+                    None if claim.is_some() || plan.is_viewer(node) => None,
                     None => locking(plan, node, &locks),
                 };
                 states.bars.extend(change(plan, node, open, (step, state)));
@@ -95,7 +96,7 @@ impl LaneStates {
         }
         for node in plan.nodes() {
             let close = |open: &mut [(usize, LaneState)]| {
-                change(plan, node, &mut open[node.index()], (plan.position, None))
+                change(plan, node, &mut open[node.index()], (plan.track.last_step, None))
             };
             states.bars.extend(close(&mut open));
             states.declared.extend(close(&mut open_declared));
@@ -145,7 +146,7 @@ impl LaneStates {
 fn waste(plan: &Plan<'_>) -> Option<Bar> {
     let Waste { node, steps: (first, last), text } = plan.timeline.waste(plan.position)?;
     let (steps, texts) = ((first as usize, last as usize), vec![plan.phrase(&text)]);
-    (first < last)
+    (first < last && !plan.is_viewer(node))
         .then(|| Bar { colour: AMBER, ..Bar::new(plan, BarKind::Belief, node, steps, texts) })
 }
 
@@ -168,6 +169,7 @@ fn declared_state(plan: &Plan<'_>, lane: NodeId, declared: &[Vec<StateBar>]) -> 
     let bar = plan
         .nodes()
         .zip(declared)
+        .filter(|(node, _)| *node == lane || !plan.is_viewer(lane))
         .find_map(|(node, bars)| bars.iter().find(|bar| bar.lane.unwrap_or(node) == lane))?;
     let kind = match bar.stamp {
         Stamp::Open | Stamp::Refused => BarKind::Record,

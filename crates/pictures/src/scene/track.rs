@@ -52,7 +52,8 @@ pub struct Track {
     drawn: Vec<usize>,
     /// Whether the last entry of `drawn` only ends a fold, and is not drawn itself.
     ends_folded: bool,
-    last_step: usize,
+    /// The step at which the axis ends, and with it the bars that are still open.
+    pub(super) last_step: usize,
     pub(super) repeats: Repeats,
     /// The visible range, in fractions of the whole run's axis.
     pub(super) shares: (f64, f64),

@@ -276,7 +276,9 @@ impl FigureProps {
             .arrows
             .iter()
             .any(|arrow| arrow.step == mark.step && arrow.fate == Fate::Dropped);
-        let mut on_bars = self.scene.bars.iter().filter_map(|bar| bar.label.as_ref());
+        let on_bars = self.scene.bars.iter().map(|bar| &bar.label);
+        let mut on_bars =
+            on_bars.chain(self.scene.blocks.iter().map(|block| &block.label)).flatten();
         let is_on_text = on_bars.any(|label| label.room.overlaps(&Rect::around(mark.at, 1.0, 1.0)));
         let glyph = match mark.kind {
             _ if is_lost => "M-3.2-3.2l6.4 6.4m0-6.4l-6.4 6.4",

@@ -7,7 +7,7 @@ use faultline_engine::words::{Lang, Text};
 use faultline_lab::rivals::RunOutcome;
 use faultline_pictures::scene::labels::{Face, Label, Rect, width};
 use faultline_pictures::scene::wording::{ARRIVES_IN, MESSAGE, PAUSED, STEP_AT};
-use faultline_pictures::scene::{Arrow, Frame, Lane, Scene, clock, duration};
+use faultline_pictures::scene::{Frame, HANDLE, Lane, Scene, clock, duration};
 use faultline_protocols::simulation::Health;
 use yew::prelude::*;
 
@@ -176,18 +176,6 @@ fn head(lane: &Lane, frame: &Frame, props: &TimelineProps, can_fold: bool) -> Ht
     }
 }
 
-/// Finds a point on an arrow at which its handle covers no label.
-fn grip_on(arrow: &Arrow, scene: &Scene) -> (f64, f64) {
-    let of_arrows = scene.arrows.iter().map(|arrow| &arrow.label);
-    let labels = of_arrows.chain(scene.marks.iter().map(|mark| &mark.label)).flatten();
-    let is_free = |at: &(f64, f64)| {
-        !labels.clone().any(|label| label.room.overlaps(&Rect::around(*at, 14.0, 14.0)))
-    };
-    let usual = arrow.route.handle();
-    let others = (2..=18).rev().map(|twentieths| arrow.route.at(f64::from(twentieths) / 20.0));
-    [usual].into_iter().chain(others).find(is_free).unwrap_or(usual)
-}
-
 /// Draws a drag handle on each message that is in flight at the playhead.
 fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> Html {
     let run = props.run.look();
@@ -204,20 +192,16 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
         } else {
             arrow.name.clone()
         };
-        (arrow.number, grip_on(arrow, scene), arrow.colour, name)
+        (arrow.number, arrow.handle, arrow.colour, name)
     });
     let open = scene.flights.iter().filter(|flight| {
         flight.is_drawn && flight.sent <= run.position() && run.position() <= scene.position
     });
-    let all = known.chain(open.map(|flight| {
-        (
-            flight.number,
-            if flight.is_at_cut { flight.route.end } else { flight.end },
-            flight.colour,
-            flight.name.clone(),
-        )
-    }));
-    let grip = |(number, (x, y), colour, name): (u32, (f64, f64), &'static str, String)| {
+    let all = known.chain(
+        open.map(|flight| (flight.number, flight.handle(), flight.colour, flight.name.clone())),
+    );
+    let grip = |(number, area, colour, name): (u32, Rect, &'static str, String)| {
+        let (x, y) = area.centre();
         let pull = pull.filter(|pull| pull.number == number);
         let by = pull.map_or(0.0, |pull| pull.by);
         let later = pull
@@ -229,8 +213,8 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
             <g transform={shift(x + by, y)}>
                 { path("diagram-to-go", way((-by, 0.0), (0.0, 0.0))) }
                 <circle class="diagram-hit" r="12" />
-                <circle class="diagram-grip" r="7" />
-                <path class="diagram-grip-sign" d="M-3-2.5l2.5 2.5l-2.5 2.5m3.5-5l2.5 2.5l-2.5 2.5" />
+                <circle class="diagram-grip" r={px(area.w / 2.0)} />
+                if area.w >= HANDLE { <path class="diagram-grip-sign" d="M-3-2.5l2.5 2.5l-2.5 2.5m3.5-5l2.5 2.5l-2.5 2.5" /> }
                 { plate("diagram-later", &later) }
             </g>
         };
@@ -238,7 +222,8 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
         let class = classes!("diagram-handle", is_chosen.then_some("diagram-chosen"));
         html! { <g key={number} class={classes!("diagram-flight", colour)}>{ TimelineTarget::Grip(number).button(class, &name, drawn) }</g> }
     };
-    let in_sight = all.filter(|(_, (x, _), ..)| (0.0..scene.frame.width - scene.shift).contains(x));
+    let in_sight = all
+        .filter(|(_, area, ..)| (0.0..scene.frame.width - scene.shift).contains(&area.centre().0));
     html! { <g>{ in_sight.take(MOST_GRIPS).map(grip).collect::<Html>() }</g> }
 }
 

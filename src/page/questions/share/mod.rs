@@ -1,6 +1,7 @@
 //! Sharing: links with the whole run or to a part of a lesson, a report, pictures, paper.
 
 pub(crate) mod export;
+pub(crate) mod see_as;
 
 use faultline_engine::words::report::incident_report;
 use faultline_engine::words::text::fill;

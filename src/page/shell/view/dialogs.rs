@@ -8,10 +8,12 @@ use super::help::{GlossaryList, HELP, help};
 use crate::page::base::choices::{Dialog, DisplayMode};
 use crate::page::base::message::PageMessage;
 use crate::page::base::section::Section;
+use crate::page::player::see_as::asked_see_as;
 use crate::page::player::settings::form::{SETTINGS, settings};
 use crate::page::player::view::board::BoardProps;
 use crate::page::questions::comparison::compared;
 use crate::page::questions::comparison::view::ShareComparison;
+use crate::page::questions::share::see_as::ShareSeeAs;
 use crate::page::questions::share::{SHARE, SharePanel};
 use crate::page::questions::weak_spots::ShownMap;
 use crate::page::questions::weak_spots::view::ShareMap;
@@ -41,6 +43,9 @@ fn modal(state: &State, dialog: Dialog) -> Html {
         Dialog::Keys => (HELP.say(lang), help(&facts)),
         Dialog::Limits => (NOT_MODELLED.say(lang), limits(lang)),
         Dialog::Glossary => (GLOSSARY_TITLE.say(lang), html! { <GlossaryList {lang} /> }),
+        Dialog::Share if let Some(see_as) = asked_see_as(player) => {
+            (SHARE.say(lang), html! { <ShareSeeAs {see_as} run={facts.run} {lang} /> })
+        }
         Dialog::Share if let Some(shown) = state.rush_shown() => {
             (SHARE.say(lang), rush::view::share(shown, lang))
         }

@@ -30,50 +30,10 @@ impl Alike {
         own.play_out_within(MOST_STEPS);
         let mut later = RunFault::all(&own);
         later.retain(|fault| fault.step > now);
-        let own_end = end(&own);
-        let is_other = |other: &Timeline| {
-            other.branch().log().get(..now) == own.branch().log().get(..now)
-                && end(other) != own_end
-        };
-        let mut found = None;
-        if !later.is_empty() {
-            let list = RunFault::list_without(&own, &later);
-            let (calm, _) = replay::played_within(&own, &list, own.setup().clone(), MOST_STEPS);
-            self.tried += 1;
-            found = is_other(&calm).then_some((calm, None));
-        }
-        if found.is_none() && may_add {
-            let baseline = Baseline::new(own.clone(), Reduction::Nothing);
-            let classic = Weakness::of(own.setup().entry).map(|weakness| weakness.fault);
-            let mut faults: Vec<SpotFault> = Vec::new();
-            for fault in classic.chain([SpotFault::CrashForGood, SpotFault::LostMessage]) {
-                if !faults.contains(&fault) && fault != SpotFault::SecondRequest {
-                    faults.push(fault);
-                }
-            }
-            let moments = now..=own.len().min(now + MOMENTS - 1);
-            let spots = faults.into_iter().flat_map(|fault| {
-                baseline.spots(fault, moments.clone()).into_iter().map(move |spot| (fault, spot))
-            });
-            let mut steps = 0;
-            for (fault, spot) in spots {
-                let mut other = own.until(spot.after);
-                if steps > ALL_STEPS || baseline.inject(fault, spot, &mut other).is_none() {
-                    continue;
-                }
-                other.play_out_within(MOST_STEPS);
-                self.tried += 1;
-                steps += other.len() - spot.after;
-                let harms =
-                    other.first_damage(other.len()).is_some_and(|(law, _)| !law.is_of_the_end);
-                if is_other(&other) && (harms || found.is_none()) {
-                    found = Some((other, Some(spot.after + 1)));
-                    if harms {
-                        break;
-                    }
-                }
-            }
-        }
+        let found = self.without(&own, &later, now).map(|calm| (calm, None)).or_else(|| {
+            let (other, fault) = may_add.then(|| self.with_one_more(&own, now))??;
+            Some((other, Some(fault)))
+        });
         let Some((mut other, fault)) = found else { return false };
         other.seek(now);
         own.seek(now);
@@ -82,6 +42,57 @@ impl Alike {
         (self.own, self.fault) = (own, later.first().map(|fault| fault.step).or(self.fault));
         true
     }
+
+    /// Plays `own` without its `later` faults. Returns that run if it ends differently.
+    fn without(&mut self, own: &Timeline, later: &[RunFault], now: usize) -> Option<Timeline> {
+        if later.is_empty() {
+            return None;
+        }
+        let list = RunFault::list_without(own, later);
+        let (calm, _) = replay::played_within(own, &list, own.setup().clone(), MOST_STEPS);
+        self.tried += 1;
+        parts_later(own, &calm, now).then_some(calm)
+    }
+
+    /// Finds a fault in the next steps after which `own` ends differently, with harm if there is such a fault.
+    /// Returns that run, and the fault's step.
+    fn with_one_more(&mut self, own: &Timeline, now: usize) -> Option<(Timeline, usize)> {
+        let baseline = Baseline::new(own.clone(), Reduction::Nothing);
+        let classic = Weakness::of(own.setup().entry).map(|weakness| weakness.fault);
+        let mut faults: Vec<SpotFault> = Vec::new();
+        for fault in classic.chain([SpotFault::CrashForGood, SpotFault::LostMessage]) {
+            if !faults.contains(&fault) && fault != SpotFault::SecondRequest {
+                faults.push(fault);
+            }
+        }
+        let moments = now..=own.len().min(now + MOMENTS - 1);
+        let spots = faults.into_iter().flat_map(|fault| {
+            baseline.spots(fault, moments.clone()).into_iter().map(move |spot| (fault, spot))
+        });
+        let (mut steps, mut harmless) = (0, None);
+        for (fault, spot) in spots {
+            let mut other = own.until(spot.after);
+            if steps > ALL_STEPS || baseline.inject(fault, spot, &mut other).is_none() {
+                continue;
+            }
+            other.play_out_within(MOST_STEPS);
+            self.tried += 1;
+            steps += other.len() - spot.after;
+            if !parts_later(own, &other, now) {
+                continue;
+            }
+            if other.first_damage(other.len()).is_some_and(|(law, _)| !law.is_of_the_end) {
+                return Some((other, spot.after + 1));
+            }
+            harmless.get_or_insert((other, spot.after + 1));
+        }
+        harmless
+    }
+}
+
+/// Tells whether two finished runs are the same up to the step `now`, and end differently.
+fn parts_later(own: &Timeline, other: &Timeline, now: usize) -> bool {
+    other.branch().log().get(..now) == own.branch().log().get(..now) && end(other) != end(own)
 }
 
 /// Sums up how a finished run has ended: each payment's outcome and count, and the law whose breach harms a customer.

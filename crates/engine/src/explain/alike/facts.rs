@@ -4,7 +4,7 @@ use faultline_kernel::{NodeId, sorted};
 use faultline_protocols::Role;
 use faultline_protocols::commit::event::{ABORTS, COMMITS};
 use faultline_protocols::ledger::{Booked, Booking, Cents, Claimed, Law, PaymentId};
-use faultline_protocols::simulation::{Event, Simulation};
+use faultline_protocols::simulation::{Event, Health, Simulation};
 
 use crate::Timeline;
 
@@ -41,8 +41,12 @@ pub(crate) enum Fact {
     Shows(Cents),
 }
 
-/// The answers that are not 0, each for the node that it is about.
-pub(crate) struct Facts(Vec<(Fact, NodeId, i64)>);
+pub(crate) struct Facts {
+    /// The answers that are not 0, each for the node that it is about.
+    answers: Vec<(Fact, NodeId, i64)>,
+    /// The nodes that are down. A replica has its credits in memory, so these cannot say what they have credited.
+    down: Vec<NodeId>,
+}
 
 /// A fact with other answers in two runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,7 +85,9 @@ impl Facts {
     }
 
     pub(super) fn of(world: &Simulation, events: &mut dyn Iterator<Item = &Event>) -> Facts {
-        let (score, mut facts) = (world.score(), Facts(Vec::new()));
+        let is_down = |node: &NodeId| world.health(*node) == Some(Health::Down);
+        let down = world.world().node_ids().filter(is_down).collect();
+        let (score, mut facts) = (world.score(), Facts { answers: Vec::new(), down });
         let has_legs = world.laws().contains(&Law::A_TRANSFER_IS_ATOMIC);
         for payment in &score.books.payments {
             for &Booking { at, amount, state } in &payment.bookings {
@@ -96,7 +102,7 @@ impl Facts {
                 }
             }
         }
-        facts.0.retain(|(.., answer)| *answer != 0);
+        facts.answers.retain(|(.., answer)| *answer != 0);
         for event in events.filter(|event| Facts::is_decision(event)) {
             let transfer = PaymentId(event.number("transfer").unwrap_or(0) as u32);
             *facts.answer(Fact::Decided(transfer), event.node) =
@@ -119,30 +125,34 @@ impl Facts {
     }
 
     fn answer(&mut self, fact: Fact, node: NodeId) -> &mut i64 {
-        let known = self.0.iter().rposition(|known| (known.0, known.1) == (fact, node));
+        let known = self.answers.iter().rposition(|known| (known.0, known.1) == (fact, node));
         let at = known.unwrap_or_else(|| {
-            self.0.push((fact, node, 0));
-            self.0.len() - 1
+            self.answers.push((fact, node, 0));
+            self.answers.len() - 1
         });
-        &mut self.0[at].2
+        &mut self.answers[at].2
     }
 
     pub(crate) fn get(&self, fact: Fact, node: NodeId) -> i64 {
-        let known = self.0.iter().find(|known| (known.0, known.1) == (fact, node));
+        let known = self.answers.iter().find(|known| (known.0, known.1) == (fact, node));
         known.map_or(0, |known| known.2)
     }
 
     /// Lists how these facts differ from those of the user's `own` run, the weightiest first. Within a rank, what has
     /// happened comes before what has not.
     pub(super) fn differences(&self, own: &Facts) -> Vec<Difference> {
-        let lacking = own.0.iter().filter(|(fact, node, _)| self.get(*fact, *node) == 0);
-        let all = self.0.iter().chain(lacking).map(|&(fact, node, _)| Difference {
+        let lacking = own.answers.iter().filter(|(fact, node, _)| self.get(*fact, *node) == 0);
+        let all = self.answers.iter().chain(lacking).map(|&(fact, node, _)| Difference {
             fact,
             node,
             own: own.get(fact, node),
             other: self.get(fact, node),
         });
-        let mut all = Vec::from_iter(all.filter(|difference| difference.own != difference.other));
+        let is_unknown = |difference: &Difference| {
+            matches!(difference.fact, Fact::Credited(_))
+                && [self, own].iter().any(|facts| facts.down.contains(&difference.node))
+        };
+        let mut all = Vec::from_iter(all.filter(|it| it.own != it.other && !is_unknown(it)));
         sorted::sort_by_key(&mut all, |difference| difference.rank() as usize);
         all
     }

@@ -11,8 +11,6 @@ mod ending;
 pub(crate) mod facts;
 mod inputs;
 mod probe;
-#[cfg(test)]
-mod tests;
 
 use std::collections::VecDeque;
 use std::rc::Rc;

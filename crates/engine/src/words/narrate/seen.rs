@@ -129,7 +129,13 @@ fn input_sentence(lang: Lang, names: &[String], record: &StepRecord) -> String {
         say(lang, "sent {} to {}", "向 {1} 发送 {0}", &[&message, &list(lang, &receivers)])
     });
     let clauses = Vec::from_iter([input].into_iter().chain(sends));
-    let text = clauses.join(Text::new(", and ", "，").say(lang));
+    let text = match clauses.as_slice() {
+        [timer, sends @ ..] if record.fired.is_some() && !sends.is_empty() => {
+            let sends = sends.join(Text::new(", and ", "，").say(lang));
+            say(lang, "{}, and it {}", "{}，{}", &[timer, &sends])
+        }
+        all => all.join(Text::new(", and ", "，").say(lang)),
+    };
     if text.trim_end_matches('`').ends_with(['?', '？']) { text } else { sentence(lang, &text) }
 }
 

@@ -125,7 +125,7 @@ impl Causes<'_> {
                 self.messages.push(number);
             }
         }
-        needed.extend(self.explanation.sentences.iter().map(|sentence| sentence.step));
+        needed.extend(self.sentences.iter().map(|sentence| sentence.step));
         for &step in self.steps.iter().rev() {
             if !spare.contains(&step) && !needed.iter().any(|other| self.are_twins(step, *other)) {
                 needed.push(step);

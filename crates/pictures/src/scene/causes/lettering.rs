@@ -3,6 +3,7 @@
 use faultline_engine::MessageLine;
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
+use faultline_kernel::NodeId;
 
 use super::Causes;
 use crate::key_moments::{KeyKind, KeyMoment};
@@ -14,11 +15,17 @@ use crate::scene::{Flag, Items, KeyBadge, Mark, MarkKind, Plan, Rank, axis, badg
 const NOT_SENT: Text = Text::new("not sent to {}", "未发给 {}");
 
 impl Causes<'_> {
-    /// Labels the items, and returns the sentences' numbers and the names of the damage.
-    pub(super) fn label(&self, plan: &Plan<'_>, items: &mut Items) -> (Vec<KeyBadge>, Vec<Flag>) {
+    /// Labels the items outside the `reserved` areas, and returns the sentences' numbers and the names of the damage.
+    pub(super) fn label(
+        &self,
+        plan: &Plan<'_>,
+        items: &mut Items,
+        reserved: &[Rect],
+    ) -> (Vec<KeyBadge>, Vec<Flag>) {
         items.timers.clear();
         self.mark_damage(plan, &mut items.marks);
         let (mut space, mut covers) = Space::among(plan, items);
+        reserved.iter().for_each(|area| space.texts.take(*area));
         items
             .arrows
             .iter()
@@ -29,12 +36,12 @@ impl Causes<'_> {
         }
         label_faults(&mut space, items, &mut covers);
         let mut numbers: Vec<KeyBadge> = Vec::new();
-        for (number, sentence) in (1..).zip(&self.explanation.sentences) {
+        for (number, sentence) in (1..).zip(self.sentences) {
             let target = badges::target(plan, items, sentence.step);
             let replaces_sign =
                 items.marks.iter().any(|mark| mark.at == target && mark.has_sign && mark.is_wrong);
             let before = numbers.last().map_or(f64::MIN, |earlier| earlier.at.0);
-            let next = self.explanation.sentences.get(number);
+            let next = self.sentences.get(number);
             let after = next.map_or(f64::MAX, |next| plan.track.x(next.step));
             let at = if replaces_sign { target } else { space.disc(target, (before, after)) };
             covers.push(Rect::around(at, 19.0, 19.0));
@@ -50,12 +57,21 @@ impl Causes<'_> {
             });
         }
         let is_crowded = plan.frame.is_narrow() && items.arrows.len() > 7;
+        // A viewer's broadcast has one label.
+        let mut said: Vec<(usize, String)> = Vec::new();
+        let mut is_new = |from: NodeId, words: (usize, String)| {
+            let is_repeated = plan.is_viewer(from) && said.contains(&words);
+            said.push(words);
+            !is_repeated
+        };
         for arrow in &mut items.arrows {
             let names_it = |mark: &Mark| {
                 let text = mark.label.as_ref().map(|label| &label.text);
                 mark.message == Some(arrow.number) && text == mark.texts.first()
             };
-            if !items.marks.iter().any(names_it) {
+            if !items.marks.iter().any(names_it)
+                && is_new(arrow.from, (arrow.sent, arrow.short.clone()))
+            {
                 let text = self.counted(arrow.number as usize, &arrow.short);
                 // In a crowded figure, a request shows only its name.
                 let name = request_name(arrow);
@@ -64,8 +80,10 @@ impl Causes<'_> {
             }
         }
         for flight in &mut items.flights {
-            let text = self.counted(flight.number as usize, &flight.short);
-            flight.label = space.near(&flight.route, &shorter(&text, None));
+            if is_new(flight.at.from, (flight.sent, flight.short.clone())) {
+                let text = self.counted(flight.number as usize, &flight.short);
+                flight.label = space.near(&flight.route, &shorter(&text, None));
+            }
         }
         label_bars(&mut space, &mut items.bars, &mut covers);
         for mark in items.marks.iter_mut().rev().filter(|mark| mark.label.is_none()) {
@@ -90,7 +108,6 @@ impl Causes<'_> {
         if let Some(timer) = &record.fired {
             let title = plan.phrase(&timer.title());
             let is_time_out = self
-                .explanation
                 .sentences
                 .iter()
                 .any(|sentence| (sentence.step, sentence.kind) == (mark.step, KeyKind::Expiry));
@@ -100,8 +117,11 @@ impl Causes<'_> {
                 return vec![title];
             }
         }
-        let adds_to_arrow =
-            !record.events.is_empty() && (kind.is_some() || self.is_numbered(mark.step));
+        // A machine's point of view has no sentences, so its figure names the timers and the news.
+        let is_news = plan.viewer.is_some() && plan.index.is_news(mark.step);
+        let adds_to_arrow = !record.events.is_empty()
+            && (kind.is_some() || is_news || self.is_numbered(mark.step))
+            || plan.viewer.is_some() && record.fired.is_some();
         if mark.kind.is_fault() || self.has_arrow(mark.step) && !adds_to_arrow {
             Vec::new()
         } else {

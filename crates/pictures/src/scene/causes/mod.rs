@@ -5,6 +5,7 @@
 mod alike;
 mod lettering;
 mod spacing;
+pub(super) mod viewpoint;
 
 use std::rc::Rc;
 
@@ -16,14 +17,14 @@ use faultline_protocols::damage;
 
 use super::frame::Rows;
 use super::{Bar, BarKind, Frame, Plan, Scene, Sight, Viewport, lanes, order};
-use crate::explanation::Explanation;
+use crate::explanation::{Explanation, NumberedSentence};
 use crate::faults::ShownFault;
 use crate::key_moments::KeyKind;
 
-/// The parts of a run that the figure of an explanation draws.
+/// The parts of a run that a figure draws.
 pub(super) struct Causes<'a> {
     run: &'a Timeline,
-    explanation: &'a Explanation,
+    sentences: &'a [NumberedSentence],
     /// The steps, in order.
     pub(super) steps: Vec<usize>,
     pub(super) messages: Vec<usize>,
@@ -62,41 +63,61 @@ impl Scene {
 #[inline(never)]
 pub(super) fn scene(run: &Timeline, explanation: &Explanation, viewport: Viewport) -> Scene {
     let causes = Causes::of(run, explanation);
-    let names = narrate::shown_names(viewport.lang, run.world());
-    let heads: Vec<_> = causes.lanes.iter().map(|nodes| nodes[0]).collect();
-    let mut titles: Vec<_> =
-        causes.lanes.iter().map(|nodes| alike::name(&names, nodes).0).collect();
-    if viewport.width >= Frame::NARROW {
-        titles
-            .extend(heads.iter().filter_map(|node| lanes::lasting_role(run, *node, viewport.lang)));
-    }
-    let mut frame = Frame::of(&viewport, run, &Rows::even(heads), &titles);
-    causes.lanes.iter().for_each(|nodes| frame.share_lane(nodes));
+    let frame = causes.frame(&viewport);
     let sight = Sight::up_to(causes.last, viewport);
     let mut plan = Plan::new(run, &sight, frame, causes.track(frame.length(), viewport.lang));
     plan.causes = Some(&causes);
     let mut items = super::items(&mut plan);
-    let (badges, flags) = causes.label(&plan, &mut items);
+    let (badges, flags) = causes.label(&plan, &mut items, &[]);
     let waits = causes.waits(&plan);
     let mut scene = Scene::assembled(plan, items, badges, flags);
-    for nodes in causes.lanes.iter().filter(|nodes| nodes.len() > 1) {
-        let lane = Rc::make_mut(&mut scene.lanes[nodes[0].index()]);
-        (lane.name, lane.role) = alike::name(&names, nodes);
-    }
+    causes.name_shared_lanes(&mut scene, viewport.lang);
     Scene { waits, ..scene }
 }
 
 impl<'a> Causes<'a> {
-    fn of(run: &'a Timeline, explanation: &'a Explanation) -> Causes<'a> {
-        let mut causes = Causes {
+    fn none(run: &'a Timeline) -> Causes<'a> {
+        Causes {
             run,
-            explanation,
+            sentences: &[],
             steps: Vec::new(),
-            messages: explanation.messages.clone(),
+            messages: Vec::new(),
             outages: Vec::new(),
             lanes: Vec::new(),
             damage: Vec::new(),
+            last: 0,
+        }
+    }
+
+    fn name_shared_lanes(&self, scene: &mut Scene, lang: Lang) {
+        let names = narrate::shown_names(lang, self.run.world());
+        for nodes in self.lanes.iter().filter(|nodes| nodes.len() > 1) {
+            let lane = Rc::make_mut(&mut scene.lanes[nodes[0].index()]);
+            (lane.name, lane.role) = alike::name(&names, nodes);
+        }
+    }
+
+    fn frame(&self, viewport: &Viewport) -> Frame {
+        let (run, names) = (self.run, narrate::shown_names(viewport.lang, self.run.world()));
+        let heads: Vec<_> = self.lanes.iter().map(|nodes| nodes[0]).collect();
+        let mut titles: Vec<_> =
+            self.lanes.iter().map(|nodes| alike::name(&names, nodes).0).collect();
+        if viewport.width >= Frame::NARROW {
+            titles.extend(
+                heads.iter().filter_map(|node| lanes::lasting_role(run, *node, viewport.lang)),
+            );
+        }
+        let mut frame = Frame::of(viewport, run, &Rows::even(heads), &titles);
+        self.lanes.iter().for_each(|nodes| frame.share_lane(nodes));
+        frame
+    }
+
+    fn of(run: &'a Timeline, explanation: &'a Explanation) -> Causes<'a> {
+        let mut causes = Causes {
+            sentences: &explanation.sentences,
+            messages: explanation.messages.clone(),
             last: explanation.steps.last().map_or(0, |last| run.len().min(*last)),
+            ..Causes::none(run)
         };
         causes.messages.retain(|number| *number < run.index().messages().len());
         causes.steps = explanation
@@ -120,7 +141,7 @@ impl<'a> Causes<'a> {
 
     /// Extends the figure to the step that breaks a law, if a sentence mentions damage, and finds the damaged nodes.
     fn add_damage(&mut self) {
-        if self.explanation.sentences.iter().any(|sentence| sentence.kind == KeyKind::Damage)
+        if self.sentences.iter().any(|sentence| sentence.kind == KeyKind::Damage)
             && self.run.index().standing_breaks(self.last).next().is_none()
             && let Some((_, step)) = self.run.index().standing_breaks(self.run.len()).next()
         {
@@ -198,7 +219,7 @@ impl<'a> Causes<'a> {
     }
 
     fn is_numbered(&self, step: usize) -> bool {
-        self.explanation.sentences.iter().any(|sentence| sentence.step == step)
+        self.sentences.iter().any(|sentence| sentence.step == step)
     }
 
     /// Lists the nodes that need a lane.
@@ -236,7 +257,8 @@ impl<'a> Causes<'a> {
             }
             let holds = |step: &usize| (bar.x..bar.x + bar.w + 2.1).contains(&plan.track.x(*step));
             // A correct belief only repeats the service's record.
-            let is_repeated = has_record && bar.kind == BarKind::Belief;
+            let is_repeated =
+                has_record && bar.kind == BarKind::Belief && !plan.is_viewer(bar.lane);
             let is_routine = bar.payment.is_some()
                 && bar.kind == BarKind::Promised
                 && matches!(

@@ -10,14 +10,14 @@ use crate::scene::track::{LONG, rounded};
 use crate::scene::{Break, Plan, Track};
 
 /// The widths of a step, a long wait and a fault's block, before all are stretched to fill the axis.
-const STEP: f64 = 20.0;
-const WAIT: f64 = 64.0;
-const BLOCK: f64 = 110.0;
+pub(super) const STEP: f64 = 20.0;
+pub(super) const WAIT: f64 = 64.0;
+pub(super) const BLOCK: f64 = 110.0;
 /// The number of steps above which the lanes' states are read only at the drawn steps.
-const MOST_READ: usize = 600;
+pub(super) const MOST_READ: usize = 600;
 
 impl Causes<'_> {
-    fn time_between(&self, first: usize, last: usize) -> Span {
+    pub(super) fn time_between(&self, first: usize, last: usize) -> Span {
         self.run.index().time(last).minus(self.run.index().time(first))
     }
 
@@ -42,10 +42,9 @@ impl Causes<'_> {
         has_claim(step - 1) && !has_claim(step)
     }
 
-    /// Spreads the steps over `length` pixels.
-    /// Hidden steps are interpolated, by time in a long wait and otherwise evenly.
-    pub(super) fn track(&self, length: f64, lang: Lang) -> Track {
-        let (mut spans, stations) = (Vec::new(), self.stations());
+    /// Lists the first and last step of each arrow and block, with the width that it needs. The axis ends at step `end`.
+    pub(super) fn spans(&self, end: usize, lang: Lang) -> Vec<([usize; 2], f64)> {
+        let mut spans = Vec::new();
         for &number in &self.messages {
             let text = short_phrase(self.run, number).map(|short| narrate::phrase(lang, &short));
             spans.push((
@@ -54,9 +53,16 @@ impl Causes<'_> {
             ));
         }
         for fault in &self.outages {
-            let end = fault.end(self.run, fault.links.first().copied()).unwrap_or(self.last);
-            spans.push(([fault.step, end.min(self.last)], BLOCK));
+            let repair = fault.end(self.run, fault.links.first().copied());
+            spans.push(([fault.step, repair.map_or(end, |repair| repair.min(end))], BLOCK));
         }
+        spans
+    }
+
+    /// Spreads the steps over `length` pixels.
+    /// Hidden steps are interpolated, by time in a long wait and otherwise evenly.
+    pub(super) fn track(&self, length: f64, lang: Lang) -> Track {
+        let (spans, stations) = (self.spans(self.last, lang), self.stations());
         let mut places = vec![(0, 0.0)];
         for pair in stations.windows(2) {
             let ((before, from), step) = (places[pair[0]], pair[1]);

@@ -58,7 +58,7 @@ pub(super) fn texts(scene: &Scene) -> Vec<(&str, Rect)> {
     texts.extend(scene.badges.iter().map(|badge| {
         ("a number", Rect::around((badge.at.0 + scene.shift, badge.at.1), 19.0, 19.0))
     }));
-    for lane in scene.lanes.iter().filter(|lane| frame.has(lane.node)) {
+    for lane in scene.lanes.iter().filter(|lane| frame.heads_lane(lane.node)) {
         let note = frame.note().map(|below| (lane.state.unwrap_or(&lane.notes), Face::Sans, below));
         for (text, face, below) in note.into_iter().chain([(&*lane.name, Face::Strong, 0.0)]) {
             let y = lane.line + below - TEXT / 2.0;

@@ -1,13 +1,14 @@
-use faultline_kernel::{Life, NodeId, Span};
+//! Tests of the runs that look alike: the textbook's cases as they are told, and a check of every offered run by its records.
+
+use faultline_kernel::{Life, Span};
 use faultline_protocols::ledger::Booked;
 use faultline_protocols::weakness::Weakness;
 
-use super::facts::Fact;
 use super::*;
 use crate::catalog::{self, Entry, Setup};
-use crate::explain::weak_spots::{Baseline, Reduction, SpotFault};
-use crate::words::narrate::alike::{other_caption, own_caption, ruled_out_by, tried};
-use crate::words::{Lang, unspaced};
+use crate::explain::alike::facts::Facts;
+use crate::explain::weak_spots::{Baseline, Reduction};
+use crate::words::unspaced;
 use crate::{Instruction, Rule, Script, Trigger};
 
 fn play(script: &str) -> Timeline {
@@ -69,7 +70,9 @@ fn lane(run: &Timeline, machine: NodeId) -> Vec<(String, Span)> {
 /// and the fact differs.
 fn assert_looks_alike(run: &Timeline, alike: &Alike) {
     let machine = alike.machine;
-    let slack = Inputs::of(run, machine).slack;
+    let links = run.world().world().protocol().links.iter();
+    let slowest = links.map(|link| link.latency.1).max().unwrap();
+    let slack = slowest + slowest;
     let is_close = |one: Span, other: Span| one.max(other).minus(one.min(other)) <= slack;
     for offered in &alike.others {
         let script = Script::of(&offered.run.until(offered.run.len()), "").to_string();
@@ -277,6 +280,15 @@ fn a_follower_cannot_tell_a_dead_leader_from_one_that_is_cut_off() {
             "replica-a is cut off. replica-a believes that it leads.",
         ]
     );
+}
+
+#[test]
+fn a_crash_does_not_undo_what_a_replica_has_credited() {
+    let run = play(
+        "run agree/raft\nplay until replica-a leads\nsubmit deposit at replica-a\nplay 200ms\ncrash replica-a",
+    );
+    let captions = seen_as(&until_time_out(run, "replica-b"), "replica-b");
+    assert_eq!(captions[1], "replica-a is cut off. replica-a believes that it leads.");
 }
 
 #[test]

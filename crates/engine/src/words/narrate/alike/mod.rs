@@ -1,5 +1,8 @@
 //! Sentences about the runs that one machine cannot tell apart.
 
+#[cfg(test)]
+mod tests;
+
 use faultline_kernel::text::fill;
 use faultline_kernel::{Action, NodeId};
 use faultline_protocols::ledger::{Cents, Settlement};
@@ -88,7 +91,7 @@ pub fn ruled_out_by(lang: Lang, run: &Timeline) -> String {
                 &[&message, &sender],
             )
         }
-        None if record.is_some_and(|record| record.fired.is_some()) => say(
+        None if record.as_ref().is_some_and(|record| record.fired.is_some()) => say(
             lang,
             "Ruled out by its timer, which has fired on time with no message before it.",
             "已排除：定时器按时触发，而在此之前没有收到消息。",
