@@ -8,7 +8,10 @@ const output = (args, input) => spawnSync(faultline, args, { input, encoding: "u
 
 /** Plays a protocol's classic fault. Picks the first time-out after it, or else the last step, and that step's machine. */
 function classicQuestion(protocol) {
-  const [{ windows }] = JSON.parse(output(["weak-spots", protocol, "--json", "--no-fixes"])).maps;
+  const spots = output(["weak-spots", protocol, "--json", "--no-fixes"]);
+  // A protocol that runs the user's program has no run without one.
+  if (!spots) return null;
+  const [{ windows }] = JSON.parse(spots).maps;
   const script = windows.find((window) => window.script)?.script;
   if (!script) return null;
   const { steps } = JSON.parse(output(["run", "-", "--json"], script));

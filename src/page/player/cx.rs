@@ -55,7 +55,7 @@ pub(crate) enum Effect {
     /// Start playback, if the screen that has opened plays by itself.
     BeginPlaying,
     /// Tell a draft what has become of a fix.
-    Draft(&'static Entry, FixEvent),
+    Draft(&'static Entry, Box<FixEvent>),
 }
 
 #[derive(Clone)]

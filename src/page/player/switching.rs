@@ -134,7 +134,7 @@ impl Player {
             && let Some(draft) = &changed.draft
         {
             let (from, to) = (changed.look().setup().clone(), self.run(cx).look().setup().clone());
-            cx.queue(Effect::Draft(draft.setup.entry, FixEvent::Undone { from, to }));
+            cx.queue(Effect::Draft(draft.setup.entry, Box::new(FixEvent::Undone { from, to })));
         }
         self.ask_panels(&mut |panel, player| {
             panel.after_undo(player, cx, before);

@@ -13,10 +13,9 @@ use faultline_protocols::simulation::{Simulation, StepRecord};
 use litemap::LiteMap;
 
 use super::director::Director;
-use super::draws::Draws;
 use super::index::{Index, UnderWay};
 use super::instruction::Instruction;
-use crate::catalog::Setup;
+use crate::catalog::{Draws, Setup};
 
 /// The number of steps between snapshots. 100,000 steps keep about 1,500 worlds, and a seek replays at most 63 steps.
 /// `make bench` prints what that costs in time and memory.

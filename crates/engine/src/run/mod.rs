@@ -8,7 +8,6 @@
 
 pub mod branch;
 pub(crate) mod director;
-pub mod draws;
 pub(crate) mod index;
 pub mod instruction;
 pub mod news;

@@ -7,11 +7,10 @@ use faultline_protocols::simulation::{Simulation, StepRecord};
 
 use super::branch::{Branch, BranchId, By, Entry};
 use super::director::{Choice, Director};
-use super::draws::Draws;
 use super::index::{Index, UnderWay};
 use super::instruction::{Instruction, Move, Rule, Until};
 use super::slow::{Slow, SlowWires};
-use crate::catalog::Setup;
+use crate::catalog::{Draws, Setup};
 
 /// The maximum number of steps in a branch.
 pub(crate) const MOST_STEPS: usize = 200_000;

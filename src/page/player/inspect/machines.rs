@@ -22,8 +22,9 @@ pub(super) const MACHINES: Text = Text::new("Machines", "机器");
 pub(crate) const SIDE_BY_SIDE: Text = Text::new("All machines, side by side", "并排查看所有机器");
 const MARKED: Text = Text::new("Last change: {}, step {}", "最近的改动：{}，第 {} 步");
 const CLOCK_RATE: Text = Text::new("clock at {}×", "时钟 {} 倍速");
-const MEMORY: [Text; 2] = [Text::new("Memory", "内存"), Text::new("lost in a crash", "崩溃后丢失")];
-const DISK: [Text; 2] = [Text::new("Disk", "磁盘"), Text::new("survives a crash", "崩溃后仍在")];
+const MEMORY: [Text; 2] =
+    [Text::new("Memory", "内存"), Text::new("a crash erases it", "崩溃即丢失")];
+const DISK: [Text; 2] = [Text::new("Disk", "磁盘"), Text::new("durable once synced", "刷盘后不丢")];
 const TIMERS: Text = Text::new("Timers", "定时器");
 const KEYS: Text = Text::new("Keys", "键的分布");
 const NO_TIMERS: Text = Text::new("none", "无");

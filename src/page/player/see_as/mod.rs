@@ -284,9 +284,13 @@ impl Panel for SeeAs {
         true
     }
 
-    fn escape(&self, player: &mut Player, _: &mut PageCx) -> Escaped {
+    fn escape(&self, player: &mut Player, cx: &mut PageCx) -> Escaped {
         if self.mode != Mode::Asked {
             return Escaped::Ignored;
+        }
+        if player.shows_machines(cx) {
+            player.inspect(cx, None);
+            return Escaped::Handled;
         }
         player.stop();
         Escaped::Close

@@ -30,8 +30,8 @@ const RULED_OUT: Text = Text::new("Just ruled out", "刚刚排除的运行");
 const ALIKE: [Text; 2] = [
     Text::new("{} cannot tell these runs apart.", "{} 分不清这几次运行。"),
     Text::new(
-        "Its lane is the same in each. The rest is hidden from it.",
-        "它的泳道完全相同，其余的它都看不到。",
+        "Its lane is the same in each, so whatever it does now, it does in each. Step on to see what it learns.",
+        "它的泳道完全相同，所以不管它现在怎么做，在每次运行里都会这么做。继续往下走，看它还能得知什么。",
     ),
 ];
 const DIFFERS_LATER: [Text; 2] = [
@@ -195,7 +195,7 @@ fn SeenColumn(SeenColumnProps { run, node, lang, children }: &SeenColumnProps) -
                 <ol ref={list} tabindex="0" aria-label={title}>
                     for sighting in seen {
                         <li class={classes!(sighting.is_forgotten.then_some("forgotten"))} aria-current={(Some(sighting) == latest).then_some("step")}>
-                            if !sighting.silence.is_empty() { <i>{ &sighting.silence }</i> }
+                            if let Some(silence) = sighting.silence(*lang) { <i>{ silence }</i> }
                             { with_code(&sighting.text, unbroken) }
                             if sighting.times > 1 { <small>{ format!(" ×{}", sighting.times) }</small> }
                         </li>

@@ -258,7 +258,7 @@ fn leave_why_for(
     let (entry, draft) =
         (run.earlier.last().cloned(), run.draft.as_ref().map(|draft| draft.setup.entry));
     if let Some((draft, applied)) = draft.zip(applied.clone()) {
-        cx.queue(Effect::Draft(draft, FixEvent::Applied(applied)));
+        cx.queue(Effect::Draft(draft, Box::new(FixEvent::Applied(applied))));
     }
     if let Some(fixes) = player.panel_mut::<WhyFixes>() {
         fixes.way_back = entry.map(|entry| WayBack {
@@ -359,10 +359,8 @@ impl Panel for WhyFixes {
         {
             back.listed.verdict = Some(verdict.clone());
             if let Some((draft, applied)) = back.draft.zip(back.applied.clone()) {
-                cx.queue(Effect::Draft(
-                    draft,
-                    FixEvent::Judged(AppliedFix { works: back.listed.works(), ..applied }),
-                ));
+                let judged = FixEvent::Judged(AppliedFix { works: back.listed.works(), ..applied });
+                cx.queue(Effect::Draft(draft, Box::new(judged)));
             }
         }
         if let Some(listed) = list.fixes.get_mut(report.nth) {

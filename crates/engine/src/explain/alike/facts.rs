@@ -4,7 +4,7 @@ use faultline_kernel::{NodeId, sorted};
 use faultline_protocols::Role;
 use faultline_protocols::commit::event::{ABORTS, COMMITS};
 use faultline_protocols::ledger::{Booked, Booking, Cents, Claimed, Law, PaymentId};
-use faultline_protocols::simulation::{Event, Health, Simulation};
+use faultline_protocols::simulation::{Event, Health, Simulation, StepRecord};
 
 use crate::Timeline;
 
@@ -77,14 +77,26 @@ impl Facts {
     /// Collects the facts at a run's current step.
     pub(crate) fn of_run(run: &Timeline) -> Facts {
         let events = run.index().events_between(1, run.position()).iter();
-        Facts::of(run.world(), &mut events.map(|(_, event)| event))
+        let decisions = events.filter(|(step, event)| {
+            Facts::is_decision(event)
+                && run
+                    .record(*step as usize)
+                    .is_some_and(|record| Facts::leaves_a_trace(run.world(), &record))
+        });
+        Facts::of(run.world(), &mut decisions.map(|(_, event)| event))
+    }
+
+    /// Tells whether a decision outlives its step. It does not if the node crashes before it has synced it or told a server.
+    pub(super) fn leaves_a_trace(world: &Simulation, record: &StepRecord) -> bool {
+        let tells = record.sent.iter().any(|sent| world.role(sent.at.to) != Some(Role::Gateway));
+        record.crashed_mid_step().is_none() || record.forced || tells
     }
 
     pub(super) fn is_decision(event: &Event) -> bool {
         [&COMMITS, &ABORTS].contains(&event.verb) && event.number("transfer").is_some()
     }
 
-    pub(super) fn of(world: &Simulation, events: &mut dyn Iterator<Item = &Event>) -> Facts {
+    pub(super) fn of(world: &Simulation, decisions: &mut dyn Iterator<Item = &Event>) -> Facts {
         let is_down = |node: &NodeId| world.health(*node) == Some(Health::Down);
         let down = world.world().node_ids().filter(is_down).collect();
         let (score, mut facts) = (world.score(), Facts { answers: Vec::new(), down });
@@ -103,7 +115,7 @@ impl Facts {
             }
         }
         facts.answers.retain(|(.., answer)| *answer != 0);
-        for event in events.filter(|event| Facts::is_decision(event)) {
+        for event in decisions {
             let transfer = PaymentId(event.number("transfer").unwrap_or(0) as u32);
             *facts.answer(Fact::Decided(transfer), event.node) =
                 if *event.verb == COMMITS { 1 } else { -1 };

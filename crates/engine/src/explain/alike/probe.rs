@@ -11,11 +11,10 @@ use faultline_protocols::simulation::{Event, Health, Simulation};
 
 use super::facts::Facts;
 use super::inputs::{Input, Inputs, Received};
-use crate::catalog::Setup;
+use crate::catalog::{Draws, Setup};
 use crate::replay::interference::{self, Source};
 use crate::run::branch::Entry;
 use crate::run::director::{Choice, Director};
-use crate::run::draws::Draws;
 use crate::{By, Instruction, Rule, RunFault, Timeline};
 
 /// The number of a node's inputs in the user's run that it may miss, and still reuse the draws of the later ones.
@@ -151,7 +150,11 @@ impl Probe {
 
     /// Tells whether `fault` is a crash within a step that has yet to come.
     pub(super) fn awaits_crash(&self, fault: &Action) -> bool {
-        matches!(fault, Action::CrashSending { node, .. } if self.world.world().node(*node).is_some_and(|node| node.life.is_about_to_crash()))
+        matches!(fault, Action::CrashSending { node, .. } if self.is_about_to_crash(*node))
+    }
+
+    fn is_about_to_crash(&self, node: NodeId) -> bool {
+        self.world.world().node(node).is_some_and(|node| node.life.is_about_to_crash())
     }
 
     /// Makes a fault now. Returns whether all of it was possible.
@@ -267,11 +270,14 @@ impl Probe {
             }
         }
         let rng = || self.origin.setup.seed.rng(self.draw as u64 - 1);
+        let record = |world: &Simulation| world.clone().apply(&entry.step, &mut rng()).ok();
         if self.director.slow.is_concerned_by(action) {
-            self.director.slow.follow(&self.world.clone().apply(&entry.step, &mut rng()).ok()?);
+            self.director.slow.follow(&record(&self.world)?);
         }
-        let outcome = self.world.advance(&entry.step, &mut rng()).ok()?;
         let node = input.map(|(node, _)| node);
+        let leaves_a_trace = node.is_none_or(|node| !self.is_about_to_crash(node))
+            || Facts::leaves_a_trace(&self.world, &record(&self.world)?);
+        let outcome = self.world.advance(&entry.step, &mut rng()).ok()?;
         let events = outcome.events.into_iter().filter_map(|happening| match happening {
             Happening::Event(event) => {
                 Some(Event { node: node?, verb: event.verb, numbers: event.numbers })
@@ -283,7 +289,8 @@ impl Probe {
         self.director.follow(&entry, events.iter(), self.now);
         let has_crashed = |node: &NodeId| self.world.health(*node) == Some(Health::Down);
         self.director.schedule_restart(outcome.rule.and(node).filter(has_crashed), self.now);
-        self.decisions.extend(events.into_iter().filter(Facts::is_decision));
+        self.decisions
+            .extend(events.into_iter().filter(|event| leaves_a_trace && Facts::is_decision(event)));
         self.fault_steps += isize::from(is_fault(&entry));
         let sent = outcome.sent.iter().map(|sent| sent.at).collect();
         let saves_late = outcome.saves_after_sending;

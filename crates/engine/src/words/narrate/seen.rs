@@ -1,5 +1,6 @@
 //! All that one machine has seen: its inputs, and what it sent in answer. Nothing here tells of another machine's fate.
 
+use faultline_kernel::text::fill;
 use faultline_kernel::{Action, Fate, NodeId, Rate, Span};
 use faultline_protocols::simulation::StepRecord;
 
@@ -20,13 +21,25 @@ const BEFORE_INPUT: Span = Span::s(1);
 pub struct Sighting {
     /// A sentence, with the names of messages between backticks.
     pub text: String,
-    /// The sentence about the wait before it, by the machine's own clock. It is empty after a short wait.
-    pub silence: String,
+    /// The wait before it by the machine's own clock, and the longest before any of its repeats. A short wait is `None`.
+    waits: Option<(Span, Span)>,
     pub times: usize,
     /// The last step that it stands for.
     pub step: usize,
     /// Whether the machine has crashed since.
     pub is_forgotten: bool,
+}
+
+impl Sighting {
+    /// Returns the sentence about the wait before it, if that is of note.
+    pub fn silence(&self, lang: Lang) -> Option<String> {
+        let (first, longest) = self.waits?;
+        let text = match longest > first + BEFORE_INPUT {
+            true => Text::new("Nothing for {}, later for up to {}.", "{}没有动静，后来最长 {}。"),
+            false => Text::new("Nothing for {}.", "{}没有动静。"),
+        };
+        Some(fill(text.say(lang), &[span(lang, first), span(lang, longest)]))
+    }
 }
 
 /// Tells whether `node` notices a step: it gets an input, crashes or restarts. It notices no pause and no loss.
@@ -52,13 +65,16 @@ pub fn sightings(lang: Lang, run: &Timeline, node: NodeId) -> (usize, Vec<Sighti
     let mut last_change = 0;
     for &(step, wait) in &inputs[left_out..] {
         let Some(record) = run.record(step) else { continue };
-        let new = |text, silence| Sighting { text, silence, times: 1, step, is_forgotten: false };
+        let new = |text, waits| Sighting { text, waits, times: 1, step, is_forgotten: false };
         let is_crash = matches!(record.step.action, Action::Crash { .. });
         if !is_crash {
             let text = input_sentence(lang, &names, &record);
             let is_routine = record.changes.is_empty() || run.index().repeats(step) > 0;
             match seen[last_change..].iter_mut().find(|old| is_routine && old.text == text) {
-                Some(old) => (old.times, old.step) = (old.times + 1, step),
+                Some(old) => {
+                    (old.times, old.step) = (old.times + 1, step);
+                    old.waits = old.waits.map(|(first, longest)| (first, longest.max(wait)));
+                }
                 None => {
                     last_change = if is_routine { last_change } else { seen.len() };
                     let is_noticed = match record.step.action {
@@ -66,9 +82,7 @@ pub fn sightings(lang: Lang, run: &Timeline, node: NodeId) -> (usize, Vec<Sighti
                         Action::Fire { .. } => wait >= BEFORE_TIMER,
                         _ => wait >= BEFORE_INPUT,
                     };
-                    let silence =
-                        say(lang, "Nothing for {}.", "{}没有动静。", &[&span(lang, wait)]);
-                    seen.push(new(text, if is_noticed { silence } else { String::new() }));
+                    seen.push(new(text, is_noticed.then_some((wait, wait))));
                 }
             }
         }
@@ -78,7 +92,7 @@ pub fn sightings(lang: Lang, run: &Timeline, node: NodeId) -> (usize, Vec<Sighti
                 "Crashed, and forgot all this. Only its disk is left.",
                 "崩溃了，以上内容全部丢失，只剩下磁盘。",
             );
-            seen.push(new(text.say(lang).into(), String::new()));
+            seen.push(new(text.say(lang).into(), None));
             last_change = seen.len();
         }
     }
@@ -111,7 +125,7 @@ fn input_sentence(lang: Lang, names: &[String], record: &StepRecord) -> String {
             say(lang, "Got {} from {}", "收到 {1} 发来的 {0}", &[&marked(&arrived.short), from])
         }
         (_, Some(timer), _) => {
-            let title = faultline_kernel::text::fill(timer.title.say(lang), &[&timer.of]);
+            let title = fill(timer.title.say(lang), &[&timer.of]);
             say(lang, "Its timer fired ({})", "定时器到期（{}）", &[&title])
         }
         (.., Some(command)) => {
@@ -155,7 +169,7 @@ mod tests {
     fn a_bank_sees_silence_where_its_commit_was_lost() {
         let seen = seen_in("when transfers commits drop transfers -> bank-north\nplay 20s");
         assert_eq!(seen[0].text, "Got `PREPARE` from the coordinator, and answered `YES`.");
-        assert!(seen[1].silence.starts_with("Nothing for "), "{seen:?}");
+        assert!(seen[1].silence(Lang::En).unwrap().starts_with("Nothing for "), "{seen:?}");
         assert!(seen.iter().all(|one| !one.text.contains("lost")), "{seen:?}");
     }
 
@@ -163,12 +177,13 @@ mod tests {
     fn a_question_that_is_asked_again_and_again_is_listed_once() {
         let seen = seen_in("when bank-south promises crash transfers\nplay 60s");
         assert!(seen.len() <= 5 && seen.iter().any(|one| one.times > 3), "{seen:?}");
+        assert_eq!(seen[1].silence(Lang::En).unwrap(), "Nothing for 5 s, later for up to 20 s.");
     }
 
     #[test]
     fn a_crash_makes_it_forget_what_came_before() {
         let seen = seen_in("when bank-south promises crash bank-north for 1s\nplay 2s");
         assert!(seen[0].is_forgotten && seen[1].text.starts_with("Crashed"), "{seen:?}");
-        assert!(seen[2].text.starts_with("Started again") && seen[2].silence.is_empty());
+        assert!(seen[2].text.starts_with("Started again") && seen[2].waits.is_none());
     }
 }

@@ -56,6 +56,13 @@ impl Causes<'_> {
                 sentence: sentence.text.clone(),
             });
         }
+        if plan.viewer.is_some() {
+            // Decisions and bookings are what the runs differ in, so they come before the messages.
+            for mark in items.marks.iter_mut().filter(|mark| mark.is_money && mark.label.is_none())
+            {
+                mark.label = space.remark(mark.at, &self.deed(plan, mark));
+            }
+        }
         let is_crowded = plan.frame.is_narrow() && items.arrows.len() > 7;
         // A viewer's broadcast has one label.
         let mut said: Vec<(usize, String)> = Vec::new();
@@ -80,7 +87,9 @@ impl Causes<'_> {
             }
         }
         for flight in &mut items.flights {
-            if is_new(flight.at.from, (flight.sent, flight.short.clone())) {
+            // Right below the viewer's lane, the label would cover the bar of the cut.
+            let is_stopped = flight.is_at_cut && plan.is_viewer(flight.at.from);
+            if !is_stopped && is_new(flight.at.from, (flight.sent, flight.short.clone())) {
                 let text = self.counted(flight.number as usize, &flight.short);
                 flight.label = space.near(&flight.route, &shorter(&text, None));
             }
@@ -98,11 +107,10 @@ impl Causes<'_> {
         let mut texts = mark.texts.clone();
         if let Some(unsent) = record.unsent.first() {
             let not_sent = fill(NOT_SENT.say(plan.lang), &[plan.name(unsent.to)]);
-            let done = record
-                .events
-                .last()
-                .map(|event| format!("{} · {not_sent}", event.label().say(plan.lang)));
-            return done.into_iter().chain([not_sent]).collect();
+            let done = record.events.last().map(|event| event.label().say(plan.lang));
+            let both = done.map(|done| format!("{done} · {not_sent}"));
+            let shorter = done.filter(|_| plan.viewer.is_some()).map_or(not_sent, str::to_owned);
+            return both.into_iter().chain([shorter]).collect();
         }
         let kind = KeyMoment::at(self.run, mark.step).map(|moment| moment.kind);
         if let Some(timer) = &record.fired {

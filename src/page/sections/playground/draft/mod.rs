@@ -113,9 +113,9 @@ fn opening(draft: &FirstDraft, setup: Setup) -> Timeline {
     played_ahead(with_requests_of(&draft.rules, setup))
 }
 
-/// Tells whether two setups differ in more than their seeds.
+/// Tells whether two setups differ in more than their random numbers.
 fn differs(one: &Setup, other: &Setup) -> bool {
-    Setup { seed: other.seed, ..one.clone() } != *other
+    Setup { seed: other.seed, draws: other.draws.clone(), ..one.clone() } != *other
 }
 
 /// Returns the draft that a run is in, or that it can be switched to.

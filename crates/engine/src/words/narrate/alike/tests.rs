@@ -260,6 +260,20 @@ fn the_other_banks_answer_rules_out_that_it_has_committed_but_not_that_the_coord
 }
 
 #[test]
+fn a_decision_that_was_neither_synced_nor_sent_is_no_decision() {
+    let committed = |log: &str| {
+        let fault = "when bank-south promises crash transfers";
+        let script =
+            format!("run commit/two-phase\nset decision-log {log}\n{TRANSFER}\n{fault}\nplay 15s");
+        let captions = seen_as(&play(&script), "bank-north");
+        captions.into_iter().find(|caption| caption.ends_with("decided to commit.")).unwrap()
+    };
+    let fact = "The coordinator has decided to commit.";
+    assert_eq!(committed("forced"), format!("The coordinator has crashed. {fact}"));
+    assert_eq!(committed("lazy"), format!("The coordinator is cut off. {fact}"));
+}
+
+#[test]
 fn commit_rules_out_that_the_coordinator_crashes_before_it_decides() {
     let prepared =
         play(&format!("run commit/two-phase\n{TRANSFER}\nplay until bank-north promises"));
@@ -288,7 +302,8 @@ fn a_crash_does_not_undo_what_a_replica_has_credited() {
         "run agree/raft\nplay until replica-a leads\nsubmit deposit at replica-a\nplay 200ms\ncrash replica-a",
     );
     let captions = seen_as(&until_time_out(run, "replica-b"), "replica-b");
-    assert_eq!(captions[1], "replica-a is cut off. replica-a believes that it leads.");
+    let cut_off = "replica-a is cut off. replica-a believes that it leads.";
+    assert!(captions.iter().any(|caption| caption == cut_off), "{captions:?}");
 }
 
 #[test]

@@ -219,9 +219,7 @@ fn sharpen(plan: &Plan<'_>, items: &mut Items) {
     for flight in items.flights.iter_mut().filter(|flight| flight.is_at_cut) {
         let blocked = |text: &str| fill(AT_CUT.say(plan.lang), &[text]);
         flight.name = blocked(flight.name.rsplit_once(" · ").map_or("", |(message, _)| message));
-        if !plan.is_viewer(flight.at.from) {
-            flight.short = blocked(&flight.short);
-        }
+        flight.short = blocked(&flight.short);
     }
     for block in &mut items.blocks {
         block.texts.extend(block.texts.last().cloned());

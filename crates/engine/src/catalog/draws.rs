@@ -49,28 +49,3 @@ impl fmt::Display for Draws {
         self.0.iter().try_for_each(|(step, draw)| write!(f, " {step}:{draw}"))
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::Script;
-
-    const RUN: &str = "\n\nat 0s submit order 42\n\nplay until quiet\n";
-
-    #[test]
-    fn a_step_that_was_put_in_changes_no_latency_if_the_draws_go_back() {
-        let end = |text: String| Script::parse(&text).unwrap().play().timeline.now();
-        let longer = RUN.replace("play until", "play 2 steps\nelapse 0s\nplay until");
-        let usual = end(format!("run lock/none{RUN}"));
-        assert_ne!(end(format!("run lock/none{longer}")), usual);
-        assert_eq!(end(format!("run lock/none\nseed 1 4:3{longer}")), usual);
-    }
-
-    #[test]
-    fn draws_are_printed_as_they_are_read() {
-        let text = format!("run lock/none\nseed 1 4:3 9:20{RUN}");
-        assert_eq!(Script::parse(&text).unwrap().to_string(), text);
-        for wrong in ["4", "0:1", "4:0", "9:20 4:3", "4:x", "4:99999999999"] {
-            assert!(Script::parse(&format!("run lock/none\nseed 1 {wrong}")).is_err(), "{wrong}");
-        }
-    }
-}

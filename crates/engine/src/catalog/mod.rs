@@ -1,5 +1,7 @@
 //! Finds the built-in protocols by name, and defines the setup that a run starts from.
 
+mod draws;
+
 use faultline_kernel::text::Text;
 use faultline_kernel::{Rng, Seed};
 use faultline_protocols::ledger::Law;
@@ -8,7 +10,7 @@ use faultline_protocols::simulation::Simulation;
 
 pub use faultline_protocols::{ARENAS, Arena, Entry, Name};
 
-use crate::run::draws::Draws;
+pub use draws::Draws;
 
 /// Lists the built-in protocols.
 pub fn all() -> impl Iterator<Item = &'static Entry> {
