@@ -276,10 +276,11 @@ impl FigureProps {
             .arrows
             .iter()
             .any(|arrow| arrow.step == mark.step && arrow.fate == Fate::Dropped);
-        let on_bars = self.scene.bars.iter().map(|bar| &bar.label);
-        let mut on_bars =
-            on_bars.chain(self.scene.blocks.iter().map(|block| &block.label)).flatten();
-        let is_on_text = on_bars.any(|label| label.room.overlaps(&Rect::around(mark.at, 1.0, 1.0)));
+        let mut labels = (self.scene.bars.iter().map(|bar| &bar.label))
+            .chain(self.scene.blocks.iter().map(|block| &block.label))
+            .chain(self.scene.arrows.iter().map(|arrow| &arrow.label))
+            .flatten();
+        let is_on_text = labels.any(|label| label.room.overlaps(&Rect::around(mark.at, 1.0, 1.0)));
         let glyph = match mark.kind {
             _ if is_lost => "M-3.2-3.2l6.4 6.4m0-6.4l-6.4 6.4",
             MarkKind::Crash => "M0-4.6V-.4M-2.7-2.7a3.9 3.9 0 1 0 5.4 0",

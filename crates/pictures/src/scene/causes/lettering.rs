@@ -44,7 +44,12 @@ impl Causes<'_> {
             let next = self.sentences.get(number);
             let after = next.map_or(f64::MAX, |next| plan.track.x(next.step));
             let at = if replaces_sign { target } else { space.disc(target, (before, after)) };
-            covers.push(Rect::around(at, 19.0, 19.0));
+            let disc = Rect::around(at, 19.0, 19.0);
+            // A number cannot be left out, so a step's label that is in its way looks for another place at the end.
+            for mark in &mut items.marks {
+                mark.label.take_if(|label| label.room.overlaps(&disc.grown(-2.0)));
+            }
+            covers.push(disc);
             numbers.push(KeyBadge {
                 number,
                 step: sentence.step,
