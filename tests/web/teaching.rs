@@ -55,13 +55,16 @@ async fn a_copied_lesson_is_kept_once_under_its_new_title_and_a_mistake_is_selec
     let page = Page::open("#teach").await;
     page.press(button("Copy as my lesson").inside(part(".picker li").named("Shipped twice*")))
         .await;
-    let copy = page.value(part("textarea")).replace("title Shipped twice", "title Our shop");
+    page.fill(part(".slide-editor > header textarea"), "Our shop").await;
+    page.press(button("Edit as a script")).await;
+    let copy = page.value(part("textarea"));
+    assert!(copy.contains("title Our shop\n"));
     page.fill(part("textarea"), &format!("{copy}crash nobody\n")).await;
-    page.press(button("Keep*")).await;
+    page.press(part(".troubles button")).await;
     let editor: HtmlTextAreaElement = part("textarea").first().unchecked_into();
     assert_eq!(editor.selection_start(), Ok(Some(copy.encode_utf16().count() as u32)));
     page.fill(part("textarea"), &copy).await;
-    page.press(button("Keep*")).await;
+    page.press(part(".slide-editor .crumb a")).await;
     assert_eq!(part(".own-lessons h3").all().len(), 1);
     page.says("Our shop");
 }

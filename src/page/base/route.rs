@@ -9,6 +9,7 @@
 //! | `learn/locks/table` | a chapter's table of designs |
 //! | `learn/homework/locks-break.balance-fix` | exercises as homework |
 //! | `learn/repair/two-phase` | a level of Repair the code; without its id, the first unsolved one |
+//! | `teach/edit/own-0123456789ab` | an own lesson in the slide editor |
 //! | `playground/lock/table` | the table of an arena's protocols |
 //! | `playground/agree/raft` | a run; other sections have theirs too |
 //! | `playground/lock/redis/draft` | its first draft |
@@ -53,6 +54,8 @@ pub enum Route {
     Homework(String),
     /// A level's id, not yet validated.
     Repair(String),
+    /// The id of an own lesson to edit, not yet validated.
+    Slides(String),
 }
 
 pub(crate) const WEAK_SPOTS: &str = "weak-spots";
@@ -123,6 +126,7 @@ impl Route {
             ["code", "sql", rest @ ..] => (Section::Code(Editor::Sql), rest),
             ["code", "python", rest @ ..] => (Section::Code(Editor::Python), rest),
             ["code", "script", rest @ ..] => (Section::Code(Editor::Script), rest),
+            ["teach", "edit", id @ ..] => return Some(Route::Slides(id.concat())),
             ["teach", rest @ ..] => (Section::Teach, rest),
             _ => return Route::parse_released(&names.join("/")),
         };
@@ -179,14 +183,17 @@ impl Route {
             | Route::WeakSpots(section, ..) => *section,
             Route::Table(_) | Route::Repair(_) | Route::Homework(_) => Section::Learn,
             Route::Protocols(_) | Route::Rush(_) | Route::Draft(_) => Section::Playground,
+            Route::Slides(_) => Section::Teach,
         }
     }
 
-    /// Removes a lesson's part, a map's fault or a rush hour's options. Routes that differ only in
-    /// these share one entry in the browser's history.
+    /// Removes a lesson's part, a map's fault, a rush hour's options or the id that each edit changes. Routes that
+    /// differ only in these share one entry in the browser's history.
     pub(crate) fn without_part(mut self) -> Route {
         match &mut self {
-            Route::Lesson { part, .. } | Route::WeakSpots(.., part) => part.clear(),
+            Route::Lesson { part, .. } | Route::WeakSpots(.., part) | Route::Slides(part) => {
+                part.clear()
+            }
             Route::Rush(text) => text.truncate(split_options(text).0.len()),
             Route::Home(_)
             | Route::Run(..)
@@ -232,6 +239,7 @@ impl fmt::Display for Route {
             Route::Protocols(arena) => write!(f, "/{}/table", arena.id),
             Route::Repair(id) if id.is_empty() => f.write_str("/repair"),
             Route::Repair(id) => write!(f, "/repair/{id}"),
+            Route::Slides(id) => write!(f, "/edit/{id}"),
             Route::Homework(tasks) => write!(f, "/homework/{tasks}"),
             Route::Rush(text) => {
                 let (protocol, options) = split_options(text);

@@ -15,6 +15,7 @@ use crate::page::widgets::context::{Link, way_back};
 
 pub(crate) const ALL_LESSONS: Text = Text::new("All lessons", "全部课程");
 pub(crate) const ALL_PROTOCOLS: Text = Text::new("All protocols", "全部协议");
+pub(crate) const BACK_TO_TEACH: Text = Text::new("Back to Teach", "回到教学");
 const CORE: Text = Text::new("core lesson {}/{}", "核心课 {}/{}");
 const FURTHER: Text = Text::new("further {}/{}", "进阶课 {}/{}");
 
@@ -45,7 +46,7 @@ pub(crate) fn crumb(screen: &RunScreen, cx: &SectionCx) -> Html {
         Section::Learn => ALL_LESSONS,
         Section::Playground => ALL_PROTOCOLS,
         Section::Code(_) => Text::new("Back to the editor", "回到编辑器"),
-        Section::Teach => Text::new("Back to Teach", "回到教学"),
+        Section::Teach => BACK_TO_TEACH,
     };
     way_back(Route::Home(section), home.say(lang))
 }

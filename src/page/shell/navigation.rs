@@ -14,6 +14,8 @@ use crate::page::questions::weak_spots::{
 use crate::page::questions::why::close_why;
 use crate::page::sections::UNKNOWN;
 use crate::page::sections::lesson::LessonMessage;
+use crate::page::sections::teach::TeachMessage;
+use crate::page::sections::teach::editor::SlideEditor;
 
 impl State {
     pub(crate) fn route(&self) -> Route {
@@ -54,9 +56,11 @@ impl State {
             let is_begun =
                 screens.shows_player() && run.section == section && !run.is_at_prologue();
             let rush = self.playground.rush_route().filter(|_| section == Section::Playground);
+            let slides = self.teach.editor_shown().filter(|_| section == Section::Teach);
             is_begun
                 .then(|| run.route())
                 .or(rush)
+                .or(slides.map(SlideEditor::route))
                 .filter(|_| is_left)
                 .unwrap_or(Route::Home(section))
         })
@@ -152,10 +156,14 @@ impl State {
     /// Goes from the shown run to its text in an editor. A presentation stays at its slide.
     pub(super) fn edit(&mut self, editor: Editor) {
         let id = self.player().run_id(&self.cx);
+        let lesson = self.run().script().filter(|_| editor == Editor::Script);
+        let kept =
+            lesson.map(|lesson| lesson.id).filter(|id| self.cx.progress.own_lessons().contains(id));
         match self.run().back_to_level().filter(|_| editor != Editor::Script) {
             _ if !self.shows_player() => self.go(&Route::Home(Section::Code(editor))),
             _ if self.run_screen().shows_slides(&self.cx) => {}
             Some(level) => self.go(&level),
+            None if let Some(kept) = kept => self.cx.queue(TeachMessage::Edit(kept)),
             None => self.code[editor as usize].edit_run(&mut self.cx, id),
         }
     }

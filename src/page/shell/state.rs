@@ -16,6 +16,7 @@ use crate::page::sections::lesson::{RunScreen, parts};
 use crate::page::sections::playground::Playground;
 use crate::page::sections::playground::rush::Rush;
 use crate::page::sections::progress::Progress;
+use crate::page::sections::teach::editor::SlideEditor;
 use crate::page::sections::teach::{PlannerForm, Teach};
 use crate::page::sections::{Screens, SectionCx};
 
@@ -120,6 +121,10 @@ impl State {
             Section::Code(editor) if !self.shows_player() => Some(&self.code[editor as usize]),
             _ => None,
         }
+    }
+
+    pub(crate) fn slide_editor_shown(&self) -> Option<&SlideEditor> {
+        self.teach.editor_shown().filter(|_| self.cx.section() == Section::Teach)
     }
 
     pub(crate) fn rush_shown(&self) -> Option<&Rush> {

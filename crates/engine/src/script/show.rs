@@ -1,5 +1,7 @@
 //! Reads lines such as `show timeline`, which override the default picture for the lesson part above them.
 
+use std::fmt;
+
 use super::words::{Line, Words};
 use super::{Part, sequel};
 
@@ -19,6 +21,27 @@ pub enum Show {
     Alike(String),
     /// The run's operations as bars, with the verdict on linearizability, instead of the stage.
     History,
+    /// The figure of Why? instead of the stage, or the timeline if no law is broken.
+    Why,
+    /// No picture: the part is a slide of plain text.
+    Text,
+}
+
+/// Prints what follows the word `show`.
+impl fmt::Display for Show {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (what, text) = match self {
+            Show::Stage => ("stage", ""),
+            Show::Code(text) => ("code", &**text),
+            Show::Timeline => ("timeline", ""),
+            Show::Only(name) => ("only", &**name),
+            Show::Alike(name) => ("alike", &**name),
+            Show::History => ("history", ""),
+            Show::Why => ("why", ""),
+            Show::Text => ("text", ""),
+        };
+        f.write_str([what, text].join(" ").trim_end())
+    }
 }
 
 impl Show {
@@ -48,6 +71,8 @@ impl Show {
             ("stage", "") => Some(Show::Stage),
             ("timeline", "") => Some(Show::Timeline),
             ("history", "") => Some(Show::History),
+            ("why", "") => Some(Show::Why),
+            ("text", "") => Some(Show::Text),
             ("only", name) => Some(Show::Only(name.to_lowercase())),
             ("alike", name) => Some(Show::Alike(name.to_lowercase())),
             ("code", text) => Some(Show::Code(text.to_owned())),

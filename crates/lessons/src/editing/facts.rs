@@ -13,6 +13,8 @@ use crate::{Asked, LessonState, Revealed};
 pub struct PartFacts {
     /// The picture that the part names, or else the one that it gets by default.
     pub show: Show,
+    /// At the end of a cure: whether the projector compares the two runs, as it does unless the part names a picture.
+    pub compares: Option<bool>,
     pub step: usize,
     /// The steps that the part can move to without passing its neighbours.
     pub steps: RangeInclusive<usize>,
@@ -39,6 +41,7 @@ impl EditedLesson {
         let machine_names = run.world().names().into_iter().zip(shown_names(lang, run.world()));
         Some(PartFacts {
             show: played.show(),
+            compares: played.is_cured_at_end().then(|| !played.has_chosen_picture()),
             step: played.pages[part].step,
             steps: played.steps_open_to(part),
             has_damage: run.headline_law().is_some(),

@@ -42,13 +42,15 @@ impl PartialEq for EditedLesson {
 pub enum Edit {
     Type(Field, String),
     Show(Show),
+    /// Leave the picture to the lesson again.
+    ShowDefault,
     /// Stop the run at this step, within [`PartFacts::steps`].
     Step(usize),
     /// Add a part after this one, with a picture.
     AddSlide,
     /// Add a part after this one, of plain text.
     AddText,
-    /// Give the part a question. If it has one, add a part that only asks.
+    /// Give the part a question. If it has one, add a part that answers it, and asks the new one.
     AddQuestion,
     /// Remove the part's texts, task, notes and variations. Its question stays.
     RemoveSlide,
@@ -124,6 +126,9 @@ impl EditedLesson {
         let patch = match edit {
             Edit::Type(field, text) => self.typed(part, *field, text, lang),
             Edit::Show(show) => self.with_show(part, show),
+            Edit::ShowDefault => {
+                Some(self.find(part, &["show"]).into_iter().fold(self.patch(), Patch::remove))
+            }
             Edit::Step(step) => return self.at_step(part, *step),
             Edit::AddSlide => return self.with_part_after(part, &self.new_slide(false)),
             Edit::AddText => return self.with_part_after(part, &self.new_slide(true)),

@@ -54,7 +54,7 @@ impl EditedLesson {
     pub(super) fn with_question(&self, part: usize) -> Result<EditedLesson, Refusal> {
         let mut lines = ["ask", "choice", "choice"].map(blank).join("\n");
         if self.parts()[part].question.is_some() {
-            return self.with_part_after(part, &lines);
+            return self.with_part_after(part, &[self.new_slide(false), lines].join("\n"));
         }
         // With a `show` line, the part keeps its own screen, and the question gets the next.
         if self.find(part, &["show"]).is_empty() && !self.parts()[part].text.is_empty() {

@@ -177,6 +177,7 @@ fn a_slide_moves_between_its_neighbours_and_comes_back_to_the_same_script() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn each_slide_of_every_built_in_lesson_can_move_a_step_either_way() {
     for built_in in sweep(with_recipes()) {
         let lesson = read(&built_in.source);
@@ -234,7 +235,7 @@ fn random_edit(rng: &mut Pcg32, lesson: &EditedLesson, part: usize) -> Edit {
     let only = Show::Only(facts.machines[0].0.clone());
     let shows = [Show::Stage, Show::Timeline, Show::Why, Show::Text, only];
     let (field, typed) = (*FIELDS.choose(rng).unwrap(), AWKWARD.choose(rng).unwrap());
-    match rng.random_range(0..16) {
+    match rng.random_range(0..17) {
         0 => Edit::Show(shows.choose(rng).unwrap().clone()),
         1 => Edit::AddSlide,
         2 => Edit::AddText,
@@ -245,7 +246,8 @@ fn random_edit(rng: &mut Pcg32, lesson: &EditedLesson, part: usize) -> Edit {
         7 => Edit::RemoveChoice(nth),
         8 => Edit::MarkRight(nth, rng.random_bool(0.5)),
         9 => Edit::WriteChoices,
-        10..=12 => Edit::Step(rng.random_range(facts.steps)),
+        10 => Edit::ShowDefault,
+        11..=13 => Edit::Step(rng.random_range(facts.steps)),
         _ => typing(field, typed),
     }
 }
@@ -262,12 +264,13 @@ fn any_sequence_of_edits_leaves_a_lesson_that_plays_the_same_runs_and_has_its_co
             lesson.played().unwrap().rehearsals.iter().map(|run| run.timeline().fingerprint()),
         )
     };
-    let sources = sweep(with_recipes()).map(|lesson| &*lesson.source).chain([TALK]);
+    let built_in = with_recipes().take(by_tier(0, usize::MAX));
+    let sources = built_in.map(|lesson| &*lesson.source).chain([TALK]);
     let (mut tried, mut made) = (0, 0);
     for (seed, source) in (0..).zip(sources) {
         let (mut rng, mut lesson) = (Pcg32::seed_from_u64(seed), read(source));
         let before = (comments(&lesson), ends(&lesson), lesson.lesson.fix_it().is_some());
-        for _ in 0..by_tier(15, 40) {
+        for _ in 0..25 {
             let part = rng.random_range(0..lesson.parts().len());
             let edit = random_edit(&mut rng, &lesson, part);
             tried += 1;

@@ -25,7 +25,9 @@ impl LessonState {
         let lines = Show::Code(String::new());
         match self.written_show(self.at).cloned() {
             // A question and a task are about the stage.
-            Some(Show::Timeline | Show::History | Show::Alike(_)) if self.is_at_question => {
+            Some(Show::Timeline | Show::History | Show::Alike(_) | Show::Why | Show::Text)
+                if self.is_at_question =>
+            {
                 Show::Stage
             }
             // The learner must see where to place a fault, so the other machines are hidden only at the question.
@@ -49,7 +51,17 @@ impl LessonState {
 
     /// Tells whether the timeline takes the stage's place.
     pub fn calls_timeline(&self) -> bool {
-        self.show() == Show::Timeline || self.is_at_figure()
+        matches!(self.show(), Show::Timeline | Show::Why) || self.is_at_figure()
+    }
+
+    /// Tells whether the screen is a slide of plain text.
+    pub fn shows_text(&self) -> bool {
+        self.lesson.is_text() || self.show() == Show::Text
+    }
+
+    /// Tells whether the author of an own lesson has chosen this part's picture. It then gives way to nothing else.
+    pub fn has_chosen_picture(&self) -> bool {
+        self.lesson.is_own() && self.written_show(self.at).is_some()
     }
 
     /// Tells whether this is the last screen of a built-in introduction, which shows its last run whole.

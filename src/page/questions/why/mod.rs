@@ -14,9 +14,10 @@ pub(crate) mod view;
 use std::rc::Rc;
 
 use faultline_engine::catalog::Setup;
+use faultline_engine::script::Show;
 use faultline_engine::words::Lang;
 use faultline_engine::{BranchId, News, Timeline};
-use faultline_lessons::Interlude;
+use faultline_lessons::{Interlude, LessonState};
 use faultline_pictures::explanation::Explanation;
 use faultline_protocols::ledger::Law;
 
@@ -275,14 +276,19 @@ fn why_home(player: &Player, cx: &PageCx) -> WhyHome {
     }
 }
 
+/// Tells whether a lesson's screen is one that shows the figure of Why?.
+fn has_recap(lesson_state: &LessonState) -> bool {
+    let screen = lesson_state.interlude();
+    matches!(screen, Some(Interlude::Recap | Interlude::Win | Interlude::Solution))
+        || lesson_state.show() == Show::Why
+}
+
 /// Opens a lesson's recap once its run has arrived.
 pub(crate) fn follow_recap(player: &mut Player, cx: &mut PageCx) {
-    let is_at_recap = player.run(cx).lesson_state().is_some_and(|lesson_state| {
-        matches!(
-            lesson_state.interlude(),
-            Some(Interlude::Recap | Interlude::Win | Interlude::Solution)
-        ) && lesson_state.arrived()
-    });
+    let is_at_recap = player
+        .run(cx)
+        .lesson_state()
+        .is_some_and(|lesson_state| has_recap(&lesson_state) && lesson_state.arrived());
     if is_at_recap && player.cover() == Coverage::Nothing {
         open_recap(player, cx);
     }
@@ -312,7 +318,10 @@ impl Panel for OpenWhy {
             why.explain();
             why.shows_all |= self.shows_all;
         }
-        self.shown.is(player.run(cx)) && self.home == why_home(player, cx)
+        // A part's question has the part's address, but the stage as its picture.
+        let is_due = !self.is_recap
+            || player.run(cx).lesson_state().is_some_and(|lesson_state| has_recap(&lesson_state));
+        is_due && self.shown.is(player.run(cx)) && self.home == why_home(player, cx)
     }
 
     fn escape(&self, player: &mut Player, cx: &mut PageCx) -> Escaped {

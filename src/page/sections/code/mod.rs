@@ -50,8 +50,6 @@ pub(crate) struct YourCode {
     checks: Checks,
     /// The run whose Python program is to be cured.
     exercise: Option<RunId>,
-    /// The id of the lesson that the script comes from. See [`YourCode::edited_lesson`].
-    edited_lesson: Option<&'static str>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -70,8 +68,6 @@ pub enum CodeMessage {
     Open(Editor, String),
     /// Add a text from a file: to its editor if that is untouched, or else to the spare texts.
     Add(Editor, String),
-    /// Offer the text of a lesson that was removed or replaced.
-    KeepSpare(String),
     /// Put the spare text with this index into its editor.
     TakeSpare(Editor, usize),
     /// Put SQL with added markers into the editor, and keep the original as a spare text.
@@ -86,21 +82,13 @@ pub enum CodeMessage {
     /// Show the run in the player.
     Watch(Opened),
     LeaveExercise,
-    /// Open a lesson's script. Keep replaces it if it is the trainer's own, and otherwise adds a copy.
-    EditLesson(&'static str),
-    /// Have Keep add the script as a new lesson, and spare the one that it comes from.
-    EditAsNewLesson,
     /// Open a setup's program in its editor, for a lesson's Fix it if that is named.
     EditProgram(Setup, Option<Subject>),
     /// Go back to the lesson whose Fix it waits for the editor's program, and try this one.
     BringFix(Editor, String),
     DefaultSettings(Editor),
-    /// Open the lesson script generated from a run. The script is empty if generation failed.
-    OpenLesson(String),
-    /// Add a script to the trainer's own lessons, or replace the lesson that is being edited.
+    /// Add a script to the trainer's own lessons. The editor's own text goes on in the slide editor.
     Keep(String),
-    /// Keep the script as a lesson, and present it.
-    Present,
 }
 
 sendable!(CodeMessage);
@@ -162,7 +150,6 @@ impl YourCode {
             answer: None,
             checks: Checks::default(),
             exercise: None,
-            edited_lesson: None,
         }
     }
 
@@ -179,7 +166,6 @@ impl YourCode {
                 self.show_editor(cx);
             }
             CodeMessage::Add(_, text) => self.add_text(cx, text),
-            CodeMessage::KeepSpare(text) => self.spare_texts.push(text),
             CodeMessage::TakeSpare(_, nth) => self
                 .spare_texts
                 .get(nth)
@@ -198,8 +184,6 @@ impl YourCode {
                 self.show_player();
             }
             CodeMessage::LeaveExercise => self.exercise = None,
-            CodeMessage::EditLesson(id) => self.edit_lesson(cx, id),
-            CodeMessage::EditAsNewLesson => self.edited_lesson = None,
             CodeMessage::EditProgram(setup, subject) => self.edit_program(cx, &setup, subject),
             CodeMessage::BringFix(editor, program) => {
                 if let Some(id) = cx.lesson_edited_in(editor) {
@@ -208,12 +192,7 @@ impl YourCode {
                 }
             }
             CodeMessage::DefaultSettings(_) => self.run_with(Vec::new()),
-            CodeMessage::OpenLesson(text) => self.open_lesson_of_run(cx, text),
-            CodeMessage::Keep(text) => self.keep_lesson(cx, text, false),
-            CodeMessage::Present => {
-                let text = self.text(cx.lang()).into();
-                self.keep_lesson(cx, text, true);
-            }
+            CodeMessage::Keep(text) => self.keep_lesson(cx, text),
         }
     }
 

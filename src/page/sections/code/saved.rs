@@ -1,13 +1,11 @@
 //! The saved state of Your code. Typed texts have their own records, and sheets are recomputed.
 
 use serde::{Deserialize, Serialize};
-use xxhash_rust::xxh3::xxh3_64;
 
 use super::YourCode;
 use super::answer::EditorAnswer;
 use super::twin::read_settings;
 use crate::page::base::section::Editor;
-use crate::page::player::cx::PageCx;
 use crate::page::player::runs::RunId;
 use crate::page::sections::SectionCx;
 
@@ -19,20 +17,12 @@ pub(crate) struct SavedEditors {
     exercise: Option<usize>,
     #[serde(default)]
     settings: [Vec<String>; 3],
-    /// The id of the lesson that is being edited, and a checksum of the script editor's text. After a merge, the
-    /// editor may open with another tab's text, which must not replace that lesson.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    edited_lesson: Option<(String, u32)>,
-}
-
-fn checksum(code: &YourCode, cx: &PageCx) -> u32 {
-    xxh3_64(code.text(cx.lang()).as_bytes()) as u32
 }
 
 impl SavedEditors {
     /// Captures the editors' state, or returns `None` if there is nothing to save.
     pub(crate) fn of(all: &[YourCode; 3], cx: &SectionCx) -> Option<SavedEditors> {
-        let ([_, python, script], all) = (all, all.each_ref());
+        let ([_, python, _], all) = (all, all.each_ref());
         let saved = SavedEditors {
             copies: all.map(|code| code.copy.clone().filter(|_| code.typed.is_none())),
             settings: all.map(|code| code.settings.iter().map(ToString::to_string).collect()),
@@ -41,9 +31,6 @@ impl SavedEditors {
                     .and_then(|answer| Some((answer.text.clone(), cx.runs.position(answer.run)?)))
             }),
             exercise: python.exercise.and_then(|id| cx.runs.position(id)),
-            edited_lesson: script
-                .edited_lesson(cx)
-                .map(|lesson| (lesson.id.into(), checksum(script, cx))),
         };
         (saved != SavedEditors::default()).then_some(saved)
     }
@@ -57,7 +44,6 @@ impl SavedEditors {
     pub(crate) fn restore(
         &self,
         code: &mut YourCode,
-        cx: &PageCx,
         mut texts: Vec<String>,
         run: &dyn Fn(usize) -> Option<RunId>,
     ) {
@@ -70,7 +56,5 @@ impl SavedEditors {
             .clone()
             .and_then(|(text, at)| Some(EditorAnswer { text, run: run(at)?, sheet: None }));
         code.exercise = self.exercise.and_then(run).filter(|_| code.editor == Editor::Python);
-        let edited = self.edited_lesson.as_ref().filter(|(_, saved)| *saved == checksum(code, cx));
-        code.edited_lesson = edited.and_then(|(id, _)| Some(faultline_lessons::find(id)?.id));
     }
 }

@@ -79,7 +79,6 @@ impl YourCode {
     }
 
     fn replace_typed(&mut self, cx: &SectionCx, text: Option<String>) {
-        self.edited_lesson = None;
         let Some(old) = std::mem::replace(&mut self.typed, text) else { return };
         let mut kept = cx.progress.own_lessons.iter().filter_map(|id| faultline_lessons::find(id));
         let is_elsewhere = is_built_in(&old)
@@ -116,16 +115,11 @@ impl YourCode {
             self.exercise = is_to_cure.then_some(id);
         }
         self.copy_in(cx, text);
-        if self.editor == Editor::Script {
-            if let Some(lesson) = run.script().filter(|lesson| {
-                !lesson.id.is_empty() && lesson.source.trim() == self.text(lang).trim()
-            }) {
-                self.edited_lesson = Some(lesson.id);
-            }
-            if !is_answered && let Ok(opened) = Opened::new(self.editor, lang, self.text(lang), &[])
-            {
-                self.answer_beside(cx, opened);
-            }
+        if self.editor == Editor::Script
+            && !is_answered
+            && let Ok(opened) = Opened::new(self.editor, lang, self.text(lang), &[])
+        {
+            self.answer_beside(cx, opened);
         }
     }
 

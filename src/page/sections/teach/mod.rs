@@ -1,25 +1,30 @@
 //! Teach: courses, presenting, own lessons and results.
 
 pub(crate) mod course;
+pub(crate) mod editor;
 pub(crate) mod homework;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
 
+use std::sync::Arc;
+
 use faultline_engine::words::Text;
 use faultline_lessons::plan::Plan;
-use faultline_lessons::text;
+use faultline_lessons::{Lesson, find, own, text};
 use yew::Html;
 
 use super::code::CodeMessage;
 use super::lesson::RunScreen;
-use super::{Screens, SectionCx};
+use super::{Screens, SectionCx, UNKNOWN, front_page};
+use crate::class::lead::SlidePosition;
 use crate::page::base::choices::{Dialog, DisplayMode};
 use crate::page::base::message::sendable;
 use crate::page::base::notice::{Deleted, Notice};
 use crate::page::base::route::Route;
-use crate::page::base::section::{Editor, Section};
+use crate::page::base::section::Section;
 use course::check_lesson;
+use editor::{EditorMessage, SlideEditor};
 
 /// The script that a new lesson begins as.
 const NEW_LESSON: Text =
@@ -30,6 +35,8 @@ pub(crate) struct Teach {
     screen: TeachScreen,
     run_screen: RunScreen,
     planner: PlannerForm,
+    /// The lesson that was edited last. It stays behind the other screens, with its Undo.
+    editor: Option<SlideEditor>,
     /// Whether a lesson was kept that the home has not scrolled to yet.
     has_new_lesson: bool,
 }
@@ -37,6 +44,7 @@ pub(crate) struct Teach {
 #[derive(Clone, Copy, PartialEq)]
 enum TeachScreen {
     Home,
+    Editor,
     Run,
 }
 
@@ -59,8 +67,11 @@ pub enum TeachMessage {
     Resume,
     /// Go to the slide of the browser that leads the class.
     FollowLead,
-    /// Begin a lesson in the script editor.
-    Write,
+    /// Keep this script as a new lesson, and open it in the slide editor.
+    Write(String),
+    /// Open an own lesson in the slide editor, or a copy of a built-in one.
+    Edit(&'static str),
+    Editor(EditorMessage),
     /// Go to the lesson that was just kept.
     ShowNewLesson,
     NewLessonShown,
@@ -82,12 +93,22 @@ impl Teach {
             screen: TeachScreen::Home,
             run_screen: RunScreen::new(Section::Teach),
             planner,
+            editor: None,
             has_new_lesson: false,
         }
     }
 
     pub(crate) fn planner(&self) -> &PlannerForm {
         &self.planner
+    }
+
+    pub(crate) fn editor(&self) -> Option<&SlideEditor> {
+        self.editor.as_ref()
+    }
+
+    /// Returns the slide editor, if that is the section's screen.
+    pub(crate) fn editor_shown(&self) -> Option<&SlideEditor> {
+        self.editor().filter(|_| self.screen == TeachScreen::Editor)
     }
 
     #[inline(never)]
@@ -125,24 +146,99 @@ impl Teach {
                 cx.enter(Section::Teach);
                 self.run_screen.go_to_lead(cx);
             }
-            TeachMessage::Write => {
-                let text = NEW_LESSON.say(cx.lang()).into();
-                cx.queue(CodeMessage::Open(Editor::Script, text));
+            TeachMessage::Write(text) => match check_lesson(cx.lang(), &text) {
+                Ok(lesson) => self.edit(cx, lesson),
+                // The script editor shows the mistake.
+                Err(_) => cx.queue(CodeMessage::Keep(text)),
+            },
+            TeachMessage::Edit(id) => {
+                let own = find(id).and_then(|lesson| {
+                    if lesson.is_own() { Some(lesson) } else { own::adopt(&lesson.source).ok() }
+                });
+                own.into_iter().for_each(|lesson| self.edit(cx, lesson));
+            }
+            TeachMessage::Editor(message) => {
+                let Some(editor) = &mut self.editor else { return };
+                let presents = message == EditorMessage::Present;
+                editor.update(cx, message);
+                if presents {
+                    let id = editor.id();
+                    self.present_alone(cx, id);
+                }
             }
             TeachMessage::ShowNewLesson => {
-                self.open(cx, &Route::Home(Section::Teach));
+                self.show_home(cx);
                 cx.set_notice(None);
                 self.has_new_lesson = true;
             }
             TeachMessage::NewLessonShown => self.has_new_lesson = false,
             TeachMessage::RemoveLesson(id) => {
-                let title = faultline_lessons::find(id).map_or("", |it| it.title(cx.lang()));
+                let title = find(id).map_or("", |it| it.title(cx.lang()));
                 cx.delete(Deleted::Lesson(title.into()), &mut |cx| cx.replace_lesson(id, None));
             }
             TeachMessage::ForgetResults => cx.delete(Deleted::Results, &mut |cx| {
                 cx.progress.results.clear();
                 cx.begin_class();
             }),
+        }
+    }
+
+    fn show_home(&mut self, cx: &mut SectionCx) {
+        cx.enter_home(Section::Teach);
+        self.screen = TeachScreen::Home;
+    }
+
+    /// Opens the slide editor with a lesson, which becomes one of the trainer's own if it is not yet.
+    fn edit(&mut self, cx: &mut SectionCx, lesson: &'static Arc<Lesson>) {
+        cx.enter_home(Section::Teach);
+        if let Some(mut left) = self.editor.take_if(|editor| editor.id() != lesson.id) {
+            left.keep(cx);
+            left.close_script(cx);
+        }
+        cx.progress.keep_own_lesson(lesson);
+        self.editor.get_or_insert_with(|| SlideEditor::new(cx, lesson)).is_presented = false;
+        self.screen = TeachScreen::Editor;
+    }
+
+    /// Presents a lesson from its title, outside a course.
+    fn present_alone(&mut self, cx: &mut SectionCx, id: &str) {
+        cx.window.mode = DisplayMode::Presented;
+        cx.enter(Section::Teach);
+        cx.close_dialog();
+        self.run_screen.open_lesson(cx, id);
+        self.run_screen.come_back(cx);
+        let run = self.run_screen.run(cx);
+        if !run.is_at_prologue() && !run.shows_text() {
+            self.run_screen.show_slide(SlidePosition::Opening);
+        }
+        cx.begin_class();
+    }
+
+    /// Opens the slide editor if the route leads there. Each edit changes a lesson's id, so the browser's history has ids
+    /// that are gone. They lead to the lesson that was edited last.
+    #[inline(never)]
+    fn open_editor(&mut self, cx: &mut SectionCx, route: &Route) -> Option<()> {
+        let last = self.editor.as_ref();
+        let id = match route {
+            Route::Slides(id) if cx.progress.own_lessons.contains(&id.as_str()) => id,
+            Route::Slides(_) => last?.id(),
+            Route::Home(_) => last.filter(|editor| editor.is_presented)?.id(),
+            _ => return None,
+        };
+        self.edit(cx, find(id)?);
+        Some(())
+    }
+
+    #[inline(never)]
+    fn follow_editor(&mut self, cx: &mut SectionCx) {
+        self.editor.take_if(|editor| !editor.follow(cx));
+        match (&mut self.editor, self.screen) {
+            (None, TeachScreen::Editor) => self.screen = TeachScreen::Home,
+            (Some(editor), TeachScreen::Run) if editor.is_presented && !cx.is_presenting() => {
+                cx.go(&editor.route())
+            }
+            (Some(editor), TeachScreen::Home | TeachScreen::Run) => editor.keep(cx),
+            _ => {}
         }
     }
 
@@ -178,12 +274,33 @@ impl Screens for Teach {
         self.screen = TeachScreen::Run;
     }
 
-    fn open(&mut self, cx: &mut SectionCx, _: &Route) {
-        cx.enter_home(Section::Teach);
-        self.screen = TeachScreen::Home;
+    fn open(&mut self, cx: &mut SectionCx, route: &Route) {
+        if self.open_editor(cx, route).is_none() {
+            self.show_home(cx);
+            if let Route::Slides(_) = route {
+                let notice = Notice::Link(UNKNOWN.say(cx.lang()).into());
+                cx.notify(notice);
+            }
+        }
+    }
+
+    fn home(&self, cx: &SectionCx) -> (Route, String) {
+        match self.editor_shown() {
+            Some(editor) => (editor.route(), editor.lesson().title(cx.lang()).into()),
+            None => front_page(cx),
+        }
+    }
+
+    fn follow(&mut self, cx: &mut SectionCx) {
+        if self.editor.is_some() {
+            self.follow_editor(cx);
+        }
     }
 
     fn view(&self, cx: &SectionCx) -> Html {
-        view::home(self, cx)
+        match self.editor_shown() {
+            Some(editor) => editor::view::screen(editor, cx),
+            None => view::home(self, cx),
+        }
     }
 }

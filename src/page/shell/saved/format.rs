@@ -22,6 +22,7 @@ use crate::page::sections::lesson::countdown::Countdown;
 use crate::page::sections::lesson::fix::attempts::AttemptsByLesson;
 use crate::page::sections::playground::rush::saved::SavedRush;
 use crate::page::sections::progress::saved::Coursework;
+use crate::page::sections::teach::editor::saved::SavedSlideEditor;
 
 const VERSION: u32 = 3;
 
@@ -138,6 +139,8 @@ pub(crate) struct Workspace {
     pub planner_chapter: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub new_slide: Option<[String; 2]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub slide_editor: Option<SavedSlideEditor>,
     pub screen: Option<SavedScreen>,
     #[serde(default)]
     pub map: SavedMap,

@@ -41,6 +41,7 @@ use crate::page::sections::learn::{Learn, Map};
 use crate::page::sections::playground::Playground;
 use crate::page::sections::playground::rush::saved::SavedRush;
 use crate::page::sections::progress::saved::SavedProgress;
+use crate::page::sections::teach::editor::saved::SavedSlideEditor;
 use crate::page::sections::teach::{PlannerForm, Teach};
 use format::{Record, SavedChallenge, SavedMap, Session, SlidesTurned, Workspace};
 use run::{SavedRun, restore_other_side, save_other_side};
@@ -129,6 +130,7 @@ pub(super) fn save_workspace(state: &State) -> Workspace {
         countdown: state.cx.classroom.countdown.clone(),
         new_slide: Some(planner.new_slide.clone()).filter(|typed| *typed != [""; 2]),
         planner_chapter: planner.chapter.clone(),
+        slide_editor: state.teach.editor().map(|editor| SavedSlideEditor::of(editor, &state.teach)),
         screen: Some(sections::screen_of(state, state.cx.section())),
         map: SavedMap { query: map.query.clone(), unfolded: map.unfolded.clone() },
         protocol_query: state.playground.query().into(),
@@ -181,7 +183,7 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
     let run = |saved: usize| ids.iter().find(|(at, _)| *at == saved).map(|(_, id)| *id);
     for (code, editor) in state.code.iter_mut().zip(Editor::ALL) {
         let own = texts.extract_if(.., |(of, _)| *of == editor).map(|(_, text)| text).collect();
-        editors.restore(code, &state.cx, own, &run);
+        editors.restore(code, own, &run);
     }
     if !ids.is_empty() {
         restore_workspace(workspace, &run, shows_whole_run, &mut state);
@@ -320,6 +322,7 @@ fn restore_workspace(
         chapter: saved.planner_chapter.clone(),
         new_slide: saved.new_slide.clone().unwrap_or_default(),
     });
+    saved.slide_editor.iter().for_each(|editor| editor.restore(&mut state.teach, &state.cx));
     state.cx.runs.restore_recent(saved.recent_runs.iter().copied().filter_map(run).collect());
     saved.rush_hour.iter().for_each(|rush| rush.restore(&mut state.playground, &state.cx, run));
     sections::restore(saved, run, shows_whole_run, state);

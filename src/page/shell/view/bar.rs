@@ -35,6 +35,7 @@ pub(crate) fn header(state: &State) -> Html {
     let theme = format!("{}: {theme}", THEME.say(lang));
     let has_run_to_share = state.shows_player()
         || state.rush_shown().is_some()
+        || state.slide_editor_shown().is_some()
         || state.editor_shown().is_some_and(|code| code.shared_answer(&state.cx).is_some());
     let other = Lang::ALL.into_iter().find(|other| *other != lang).unwrap_or_default();
     html! {

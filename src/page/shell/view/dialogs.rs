@@ -22,6 +22,7 @@ use crate::page::questions::why::{OpenWhy, asked_why};
 use crate::page::sections::code::run_lesson::view::MakeLesson;
 use crate::page::sections::code::share::ShareAnswer;
 use crate::page::sections::playground::rush;
+use crate::page::sections::teach::editor;
 use crate::page::sections::teach::view::agenda::{GO_TO, course_choice, slide_list};
 use crate::page::sections::teach::view::class::{self, Invitation};
 use crate::page::shell::state::State;
@@ -43,6 +44,9 @@ fn modal(state: &State, dialog: Dialog) -> Html {
         Dialog::Keys => (HELP.say(lang), help(&facts)),
         Dialog::Limits => (NOT_MODELLED.say(lang), limits(lang)),
         Dialog::Glossary => (GLOSSARY_TITLE.say(lang), html! { <GlossaryList {lang} /> }),
+        Dialog::Share if let Some(editor) = state.slide_editor_shown() => {
+            (SHARE.say(lang), editor::view::share::dialog(editor))
+        }
         Dialog::Share if let Some(see_as) = asked_see_as(player) => {
             (SHARE.say(lang), html! { <ShareSeeAs {see_as} run={facts.run} {lang} /> })
         }

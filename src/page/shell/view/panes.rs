@@ -106,7 +106,9 @@ pub(crate) fn use_panes(screen: &RunScreen, cx: &PageCx) -> Panes {
         false => chosen,
     };
     let is_at_ending = is_narrated
-        && lesson_state.as_ref().is_some_and(|lesson_state| lesson_state.is_cured_at_end());
+        && lesson_state.as_ref().is_some_and(|lesson_state| {
+            lesson_state.is_cured_at_end() && !lesson_state.has_chosen_picture()
+        });
     let is_ending = is_at_ending && view == Some(View::Stage) && screen.run(cx).is_at_end();
     let is_summary = lesson_state.as_ref().is_some_and(|lesson_state| lesson_state.is_at_figure());
     let code = match show {

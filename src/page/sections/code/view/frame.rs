@@ -45,12 +45,6 @@ const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
 const FIXING: Text = Text::new("You are writing a fix for “{}”. ", "你正在为“{}”写修复方案。");
 const TO_FIXES: Text = Text::new("Back to the lesson", "回到这一课");
 const TRY_FIX: Text = Text::new("Try it in the lesson", "在这一课里检验");
-const PRESENT: Text = Text::new("Keep and present", "保存并演示");
-const EDITING: Text = Text::new(
-    "You are editing “{}”. Keeping replaces it, also in your courses. ",
-    "你正在编辑“{}”。保存后会替换这一课，课程里的也会一并更新。",
-);
-const AS_NEW: Text = Text::new("Make it a new lesson instead", "改为另存为新课");
 const LEAVE: Text = Text::new("Leave the exercise", "退出练习");
 
 #[derive(Properties, PartialEq)]
@@ -64,8 +58,6 @@ pub(super) struct EditorFrameProps {
     pub(super) settings: Vec<Setting>,
     /// The title and address of the lesson that waits for the text as a fix.
     pub(super) lesson: Option<(String, Route)>,
-    /// The title of the own lesson that Keep replaces.
-    pub(super) edited: Option<&'static str>,
     /// The address of a lesson that is under way.
     pub(super) way_back: Option<Route>,
     /// The current step of the script's run beside the editor, or 0.
@@ -83,16 +75,12 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
     let refused = use_state(|| None::<Refusal>);
     let checked = use_memo((text.clone(), lang), |(text, lang)| match editor {
         Editor::Script => match scripts::read(*lang, text) {
-            Ok(lesson) => (
-                Vec::new(),
-                untested::in_script(*lang, &lesson),
-                !lesson.script.task.parts.is_empty(),
-            ),
-            Err(misspelt) => (misspelt, Vec::new(), false),
+            Ok(lesson) => (Vec::new(), untested::in_script(*lang, &lesson)),
+            Err(misspelt) => (misspelt, Vec::new()),
         },
         Editor::Sql | Editor::Python => Default::default(),
     });
-    let (misspelt, untested, is_lesson) = &*checked;
+    let (misspelt, untested) = &*checked;
     let refusal = refused.as_ref().filter(|refusal| *text == refusal.text && misspelt.is_empty());
     let troubles = refusal.map_or(misspelt, |refusal| &refusal.troubles);
 
@@ -123,6 +111,7 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
             Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()),
         )
     });
+    let on_write = sender(move |text| CodeMessage::Write(editor, Some(text)));
     let language = match editor {
         Editor::Sql => "sql",
         Editor::Python => "python",
@@ -141,7 +130,7 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
                 <CodeArea area={area.clone()} {language} label={words.label.say(lang)} value={text.to_string()}
                     {oninput} troubles={marked} marks={props.marks.clone()} described_by="code-troubles" />
                 if editor == Editor::Script {
-                    <div class="code-aids"><Snippets {text} step={props.step} area={area.clone()} /><Outline {text} /></div>
+                    <div class="code-aids"><Snippets {text} step={props.step} area={area.clone()} {on_write} /><Outline {text} /></div>
                 }
                 // An absent child would shift its siblings, and the editor would lose its focus and history.
                 { markers.offer(&area).unwrap_or_default() }
@@ -154,7 +143,6 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
                         { icon(Icon::Play) }{ editor.main_button(lang) }
                     </button>
                     <button type="button" {disabled} onclick={other}>{ words.other_button.say(lang) }</button>
-                    if *is_lesson { <button type="button" onclick={sender(|_| CodeMessage::Present)}>{ PRESENT.say(lang) }</button> }
                     { editor.language().map(|language| loading(lang, language, &loaded)) }
                     if !disabled { <span class="shortcut" aria-hidden="true">{ "Ctrl/⌘ + Enter" }</span> }
                 </div>
@@ -286,9 +274,6 @@ fn notes(props: &EditorFrameProps, lang: Lang) -> Html {
                 <p><Link to={route.clone()}>{ TO_FIXES.say(lang) }</Link></p>
             }
             if props.is_exercise { { note(EXERCISE.say(lang).into(), LEAVE, CodeMessage::LeaveExercise) } }
-            if let Some(title) = props.edited {
-                { note(fill(EDITING.say(lang), &[title]), AS_NEW, CodeMessage::EditAsNewLesson) }
-            }
             if !settings.is_empty() {
                 { note(fill(SETTINGS.say(lang), &[settings]), DEFAULTS, CodeMessage::DefaultSettings(props.editor)) }
             }
@@ -303,7 +288,7 @@ fn notes(props: &EditorFrameProps, lang: Lang) -> Html {
     }
 }
 
-fn mistake(editor: Editor, lang: Lang, trouble: &Trouble, area: &NodeRef) -> Html {
+pub(crate) fn mistake(editor: Editor, lang: Lang, trouble: &Trouble, area: &NodeRef) -> Html {
     let location = match editor {
         Editor::Script => line_and_column(lang, trouble.line, trouble.column),
         Editor::Sql | Editor::Python => own_code::in_line(lang, trouble.line),

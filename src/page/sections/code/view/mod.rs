@@ -7,8 +7,8 @@ pub(crate) mod listing;
 pub(crate) mod loading;
 mod markers;
 mod misplaced;
-mod outline;
-mod snippets;
+pub(crate) mod outline;
+pub(crate) mod snippets;
 pub(crate) mod sql;
 mod words;
 
@@ -39,7 +39,6 @@ pub(crate) fn home(code: &YourCode, cx: &SectionCx) -> Html {
     let lesson = fixed.and_then(|run| {
         Some((run.lesson_state()?.lesson().title(cx.lang()).to_owned(), run.route()))
     });
-    let edited = code.edited_lesson(cx).map(|lesson| lesson.title(cx.lang()));
     let is_begun =
         |run: &Run| run.lesson_state().is_some_and(|lesson_state| lesson_state.number() > 0);
     let learnt = cx.runs.find_latest(|run| run.section == Section::Learn).map(|id| &cx.runs[id]);
@@ -55,7 +54,7 @@ pub(crate) fn home(code: &YourCode, cx: &SectionCx) -> Html {
     let step = if shows_script { code.run_screen.run(cx).look().position() } else { 0 };
     html! {
         <EditorFrame key={editor as usize} {editor} text={text.to_owned()} marks={line_marks(cx.lang(), checked, text)}
-            {spare} {is_exercise} {settings} {lesson} {edited} {way_back} {step}>
+            {spare} {is_exercise} {settings} {lesson} {way_back} {step}>
             if is_transfer { { transfer_answer(cx.lang(), checked, text) } } else { { answer::answer(code, cx) } }
         </EditorFrame>
     }

@@ -29,13 +29,13 @@ const NOTHING: Text = Text::new(
 );
 
 #[derive(Properties, PartialEq)]
-pub(super) struct OutlineProps {
+pub(crate) struct OutlineProps {
     pub text: AttrValue,
 }
 
 /// Draws the collapsible outline. The script is played only while the outline is open.
 #[component]
-pub(super) fn Outline(props: &OutlineProps) -> Html {
+pub(crate) fn Outline(props: &OutlineProps) -> Html {
     let (lang, is_open) = (use_lang(), use_state(|| false));
     let toggle = {
         let is_open = is_open.clone();

@@ -10,10 +10,8 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::page::base::route::{find_protocol, protocol_id};
-use crate::page::base::section::Editor;
 use crate::page::player::{free_play, opening};
-use crate::page::sections::code::CodeMessage;
-use crate::page::widgets::context::{send, use_lang};
+use crate::page::widgets::context::use_lang;
 
 const TITLE: Text = Text::new("Make it a lesson: lines to insert", "写成一课：可插入的语句");
 
@@ -170,21 +168,25 @@ fn below_cursor(area: &HtmlTextAreaElement, lines: &str) -> String {
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct SnippetsProps {
-    pub(super) text: AttrValue,
-    pub(super) area: NodeRef,
+pub(crate) struct SnippetsProps {
+    pub(crate) text: AttrValue,
+    pub(crate) area: NodeRef,
     /// The step that is shown beside the script, or 0.
-    pub(super) step: usize,
+    pub(crate) step: usize,
+    /// Gets the text with the inserted line.
+    pub(crate) on_write: Callback<String>,
 }
 
 #[component]
-pub(super) fn Snippets(&SnippetsProps { ref text, ref area, step }: &SnippetsProps) -> Html {
+pub(crate) fn Snippets(
+    &SnippetsProps { ref text, ref area, step, ref on_write }: &SnippetsProps,
+) -> Html {
     let (lang, entry) = (use_lang(), protocol(text));
     let lines = use_memo(entry.map(protocol_id), |_| {
         lines(entry.unwrap_or_else(|| opening::first().setup().entry))
     });
     let insert = |text: &str| {
-        let (area, text) = (area.clone(), text.to_owned());
+        let (area, text, on_write) = (area.clone(), text.to_owned(), on_write.clone());
         Callback::from(move |_: MouseEvent| {
             let Some(area) = area.cast::<HtmlTextAreaElement>() else { return };
             let placed = match text.as_str() {
@@ -192,10 +194,7 @@ pub(super) fn Snippets(&SnippetsProps { ref text, ref area, step }: &SnippetsPro
                 title if title.starts_with("title") => Some(format!("{title}\n{}", area.value())),
                 _ => None,
             };
-            send(CodeMessage::Write(
-                Editor::Script,
-                Some(placed.unwrap_or_else(|| below_cursor(&area, &text))),
-            ));
+            on_write.emit(placed.unwrap_or_else(|| below_cursor(&area, &text)));
         })
     };
     let has_title = text.lines().any(|line| line.starts_with("title"));

@@ -95,8 +95,11 @@ pub(super) fn words(screen: &RunScreen, cx: &SectionCx, lesson_state: &LessonSta
         } else {
             None
         };
+        let own = lesson_state.interlude().is_none().then(|| {
+            html! { <>{ answer(screen, cx, lesson_state) }{ sentence(screen, cx, lesson_state, false) }</> }
+        });
         return html! {
-            <div class="words">{ step_caption(&facts, false) }{ solution }{ why::view::sentences(&screen.player, cx, &recap) }{ notes }{ class_here(screen, cx) }</div>
+            <div class="words">{ step_caption(&facts, false) }{ solution }{ own }{ why::view::sentences(&screen.player, cx, &recap) }{ notes }{ class_here(screen, cx) }</div>
         };
     }
     let beat = screen.player.beat(cx).map(|(beat, ..)| beat.words.say(lang));
@@ -107,11 +110,8 @@ pub(super) fn words(screen: &RunScreen, cx: &SectionCx, lesson_state: &LessonSta
     let is_stepping = (has_left || breaks_it) && !screen.player.is_playing();
     // Show the answer once the run has reached it, and the next question only afterwards.
     let only_asks = only_asks(screen, cx, lesson_state);
-    let is_answered = screen.phase(cx).map_or(!cx.leads(), |phase| phase == Phase::Answered);
-    let verdict = if presents { lesson_state.answer(lang) } else { lesson_state.verdict(lang) };
     let tells = !is_trying && !is_stepping;
-    let shows_verdict = is_answered && !only_asks && tells && lesson_state.is_at_answer();
-    let verdict = if shows_verdict { verdict } else { None };
+    let answer = if tells && !only_asks { answer(screen, cx, lesson_state) } else { None };
     let is_rule =
         lesson_state.ends() && !lesson_state.lesson().is_own() && lesson_state.review.is_none();
     let change = if tells && !only_asks && !is_rule { lesson_state.change(lang) } else { None };
@@ -134,7 +134,7 @@ pub(super) fn words(screen: &RunScreen, cx: &SectionCx, lesson_state: &LessonSta
             if lesson_state.tells_of_retired_answers() { <p class="gloss changed">{ RETIRED.say(lang) }</p> }
             if lesson_state.viewpoint().is_none() { { step_caption(&facts, is_stepping) } }
             <div aria-live="polite">
-                if let Some(verdict) = verdict { { revealed(lesson_state, lang, &verdict) } }
+                if let Some(answer) = answer { { answer } }
                 if let Some(change) = change { <p class="lesson-change">{ prose(&change) }</p> }
                 if let Some(earlier) = earlier {
                     <p class="lesson-key" aria-hidden="true">{ coloured(lesson_state.timeline().world(), &earlier) }</p>
@@ -156,6 +156,20 @@ pub(super) fn words(screen: &RunScreen, cx: &SectionCx, lesson_state: &LessonSta
             { class_here(screen, cx) }
         </div>
     }
+}
+
+/// Draws the answer to the previous question, if this screen gives it.
+pub(crate) fn answer(
+    screen: &RunScreen,
+    cx: &SectionCx,
+    lesson_state: &LessonState,
+) -> Option<Html> {
+    let lang = cx.lang();
+    let is_answered = screen.phase(cx).map_or(!cx.leads(), |phase| phase == Phase::Answered);
+    let verdict =
+        if cx.is_presenting() { lesson_state.answer(lang) } else { lesson_state.verdict(lang) };
+    let verdict = verdict.filter(|_| is_answered && lesson_state.is_at_answer())?;
+    Some(revealed(lesson_state, lang, &verdict))
 }
 
 /// Draws a line that names the shown run, if the run has just changed.

@@ -10,7 +10,7 @@ use crate::page::base::notice::Notice;
 use crate::page::player::run::Run;
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::code::run_lesson::view::MakeLesson;
-use crate::page::sections::teach::TeachMessage;
+use crate::page::sections::teach::{NEW_LESSON, TeachMessage};
 use crate::page::widgets::busy;
 use crate::page::widgets::context::{Link, on_click, send, use_lang};
 use crate::page::widgets::download::download;
@@ -66,7 +66,7 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new, run }: &OwnLessonsProps
                 </header>
                 <p>{ prose(teaser.lines().next().unwrap_or_default()) }</p>
                 <footer>
-                    { button(EDIT, CodeMessage::EditLesson(id).into()) }
+                    { button(EDIT, TeachMessage::Edit(id).into()) }
                     { download(SAVE.say(lang), format!("{}.script", lesson.title(lang)), &lesson.source) }
                 </footer>
             </li>
@@ -79,7 +79,7 @@ pub(super) fn OwnLessons(OwnLessonsProps { ids, has_new, run }: &OwnLessonsProps
                 <p>{ GLOSS.say(lang) }</p>
                 <div class="buttons-row">
                     if let Some(run) = run.clone() { <MakeLesson {run} label={MAKE.say(lang)} kept={ids.clone()} /> }
-                    <button type="button" onclick={on_click(TeachMessage::Write)}>{ WRITE.say(lang) }</button>
+                    <button type="button" onclick={on_click(TeachMessage::Write(NEW_LESSON.say(lang).into()))}>{ WRITE.say(lang) }</button>
                     <label>{ OPEN.say(lang) }<input type="file" multiple=true onchange={keep_files()} /></label>
                 </div>
             </li>

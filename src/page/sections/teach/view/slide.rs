@@ -13,6 +13,7 @@ use crate::page::sections::SectionCx;
 use crate::page::sections::crumb::crumb;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::lesson::view::screen::buttons;
+use crate::page::sections::lesson::view::words::answer;
 use crate::page::widgets::prose::prose;
 use crate::page::widgets::sharing::{link_for_others, qr};
 
@@ -40,17 +41,18 @@ pub(crate) fn slide(screen: &RunScreen, cx: &SectionCx, slide: Slide) -> Html {
     }
 }
 
-/// Draws the slide of a plain-text lesson. Outside a presentation, the slide has the lesson's usual buttons.
+/// Draws a slide of plain text. Outside a presentation, the slide has the lesson's usual buttons.
 pub(crate) fn text_slide(screen: &RunScreen, cx: &SectionCx) -> Option<Html> {
-    if !screen.run(cx).shows_text() || screen.slide(cx).is_some() || screen.is_at_opening(cx) {
+    let (lang, lesson_state) = (cx.lang(), screen.run(cx).lesson_state()?);
+    if !lesson_state.shows_text() || screen.slide(cx).is_some() || screen.is_at_opening(cx) {
         return None;
     }
-    let (lang, lesson_state) = (cx.lang(), screen.run(cx).lesson_state()?);
     let presents = cx.is_presenting();
     Some(html! {
         <section class="slide text" aria-labelledby="slide-title">
             if !presents { { crumb(screen, cx) } }
             <h2 id="slide-title">{ lesson_state.lesson().title(lang).to_owned() }</h2>
+            { answer(screen, cx, &lesson_state) }
             if lesson_state.has_slide() { <p><b>{ prose(lesson_state.key(lang, false)) }</b></p> }
             for line in lesson_state.text(lang) { <p>{ prose(line) }</p> }
             { if presents { remote(screen, cx, None) } else { buttons(screen, cx, &lesson_state) } }
