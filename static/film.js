@@ -1,5 +1,5 @@
 // Puts a drawing of the stage and its words on a canvas, and hands each such frame to the encoder: see src/bin/gif.rs.
-import { image } from "./drawing.js";
+import { download, image } from "./drawing.js";
 
 const [WIDTH, HEIGHT] = [960, 540];
 /** The height of the line above the stage, and the margin of all text. */
@@ -39,9 +39,8 @@ class Camera {
     return this.#film.bytes();
   }
 
-  /** Returns the address of the file. */
-  finish() {
-    return URL.createObjectURL(new Blob([this.#film.finish()], { type: "image/gif" }));
+  save(name) {
+    download(new Blob([this.#film.finish()], { type: "image/gif" }), name);
   }
 
   #choose(font, fillStyle, textAlign) {
@@ -59,6 +58,6 @@ class Camera {
 
 export async function camera() {
   const encoder = await import("../faultline-gif.js");
-  await encoder.default();
+  await Promise.all([encoder.default(), document.fonts.ready]);
   return new Camera(new encoder.Film(WIDTH, HEIGHT));
 }

@@ -95,7 +95,7 @@ fn two_numbers_make_a_map() {
 
 /// `tests/page/colours.test.mjs` compares them with the style sheet's.
 #[test]
-fn the_picture_of_a_run_has_plain_colours() {
+fn the_picture_of_a_run_has_plain_colours_and_the_pages_font() {
     let svg = stdout(&run(&["run", "the-lock-that-expired", "--svg"]));
     let picture = roxmltree::Document::parse(&svg).expect("well-formed XML");
     let attributes = picture.descendants().flat_map(|node| node.attributes());
@@ -103,7 +103,10 @@ fn the_picture_of_a_run_has_plain_colours() {
     let paints: Vec<&str> = paints.map(|it| it.value()).collect();
     let is_plain = |it: &&str| *it == "none" || it.starts_with('#') || it.starts_with("url(#");
     assert!(paints.len() > 100 && paints.iter().all(is_plain), "{paints:?}");
-    assert!(!svg.contains("<style") && !svg.contains("var("), "{svg}");
+    let styles = picture.descendants().filter(|node| node.has_tag_name("style"));
+    let styles: Vec<&str> = styles.filter_map(|style| style.text()).collect();
+    assert!(matches!(styles[..], [font] if font.starts_with("@font-face { font-family: Inter;")));
+    assert!(!svg.contains("var("), "{svg}");
 }
 
 #[test]

@@ -13,7 +13,7 @@ after(() => site?.stop());
 
 const STILL = { reducedMotion: "reduce", first: true };
 const PAINTS = ["fill", "stroke", "fill-opacity", "stroke-opacity", "stroke-width", "stroke-dasharray", "opacity", "font-size", "font-weight"];
-const MODERN = /var\(|light-dark\(|color-mix\(|color\(|<style|style=/;
+const MODERN = /var\(|light-dark\(|color-mix\(|color\(|<style>(?!@font-face {[^}]*}<\/style>)|style="/;
 
 /** Lists the computed `properties` of all elements that match `css`, with colours in one notation. */
 const looks = (page, css, properties) =>

@@ -49,6 +49,7 @@ test("a course with a lesson of one's own, from its file to the results", async 
   await trainer.evaluate(() => void (window.print = () => {}));
   await trainer.getByRole("button", { name: "Print the hand-out" }).click();
   await trainer.locator("#handout article img").nth(1).waitFor({ state: "attached" });
+  await expect(trainer.locator("#handout .handout-course")).toHaveText("Faultline: 2 lessons");
   await expect(trainer.locator("#handout article").first()).toHaveText(/^Shipped twice.*What happened.*The same run, cured.*In your system/s);
   await expect(trainer.locator("#handout article").first().locator(".printed-line.to-blame")).toHaveCount(1);
   await expect(trainer.locator("#handout .printed-cure")).toHaveText(/\+ /);

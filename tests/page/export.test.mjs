@@ -43,6 +43,8 @@ const textsOf = (svg) =>
     return file.querySelector("parsererror") ? [] : [...file.querySelectorAll("text")].map((text) => text.textContent);
   }, svg);
 
+const sizeOf = (png) => [png.readUInt32BE(16), png.readUInt32BE(20)];
+
 async function saved(page, name) {
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]);
   return readFileSync(await download.path());
@@ -73,9 +75,7 @@ test("a phone that shows only the stage exports everything, and awkward texts st
 
   assert.match((await textsOf(String(await saved(page, "Stage as SVG")))).join(" "), /<i>#1/);
   assert.match((await textsOf(String(await saved(page, "Timeline as SVG")))).join(" "), /UPDATE.*app-a.*app-b/);
-  const pngWidth = async (name) => (await saved(page, name)).readUInt32BE(16);
-  assert.equal(await pngWidth("Timeline as PNG"), 2560);
-  assert.equal(await pngWidth("Stage as PNG"), 2560);
+  for (const name of ["Timeline as PNG", "Stage as PNG"]) assert.deepEqual(sizeOf(await saved(page, name)), [2560, 1440], name);
 
   const text = await copied(page, "Copy as Mermaid", /mermaid code block/);
   assert.equal(text, mermaid(["-"], AWKWARD));
@@ -134,7 +134,25 @@ test("an embed plays from the run's start to its damage by itself", async () => 
   await close();
 });
 
-test("a course prints as slides, one a page, with stage and code", async () => {
+test("a lesson's slides are saved one by one or as a zip file, in 16:9 and in the page's font", async () => {
+  const { page, close } = await site.open({ first: true, reducedMotion: "reduce", theme: "dark", path: "#teach" });
+  await page.getByLabel("Open lesson files").setInputFiles({ name: "mine.script", mimeType: "text/plain", buffer: Buffer.from(AWKWARD) });
+  await page.locator(".own-lessons").getByRole("button", { name: "Edit", exact: true }).click();
+  await page.getByRole("button", { name: "Save the slides" }).click();
+  await assertAccessible(page, "Save the slides");
+
+  assert.deepEqual(sizeOf(await saved(page, "This slide as PNG")), [2560, 1440]);
+  const svg = String(await saved(page, "This slide as SVG"));
+  assert((await textsOf(svg)).includes("Both <u>calls</u> are done."));
+  assert.match(svg, /@font-face { font-family: Inter;[^}]*data:font\/woff2;base64,d09GMg/);
+
+  const zip = await saved(page, "All slides as PNG");
+  const names = new Set(String(zip).match(/q-a-b-50-b-off-x-end-锁-\d+\.png/g));
+  assert.deepEqual([String(zip.subarray(0, 2)), ...names], ["PK", "q-a-b-50-b-off-x-end-锁-00.png", "q-a-b-50-b-off-x-end-锁-01.png"]);
+  await close();
+});
+
+test("a course prints as slides, one a page, with their pictures", async () => {
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce" });
   await goTo(page, "teach");
   await page.getByLabel("Open lesson files").setInputFiles({ name: "mine.script", mimeType: "text/plain", buffer: Buffer.from(AWKWARD) });
@@ -147,13 +165,12 @@ test("a course prints as slides, one a page, with stage and code", async () => {
   await page.locator("#handout").waitFor({ state: "attached" });
 
   const slides = (css) => page.locator(`#handout .deck > ${css}`).allTextContents();
-  assert.deepEqual(await slides(".deck-title"), ["Shipped twice", TITLE]);
-  const parts = await slides(".deck-part");
-  assert.deepEqual(await slides(":has(.stage-drawing):has(.code-line)"), parts);
-  assert(parts.at(-1).includes("Both <u>calls</u>") && parts.at(-1).includes(MEMO));
-  const questions = await slides(":has(.deck-choice)");
-  assert.equal(questions.length, 1);
-  assert.equal((await slides(":has(.deck-choice) + :has(.deck-truth)")).length, questions.length);
+  assert.deepEqual(await slides(":has(.slide-stripe)"), ["Shipped twice", TITLE]);
+  const withCode = await slides(":has(.stage-drawing):has(.slide-code)");
+  assert(withCode.at(-1).includes("Both <u>calls</u>") && withCode.at(-1).includes(MEMO));
+  assert.equal((await slides(":has(.diagram-headline)")).length, 1);
+  assert.equal((await slides(":has(.slide-choice)")).length, 1);
+  assert.equal((await slides(":has(.slide-choice) + :has(.slide-words .slide-good)")).length, 1);
   const count = (await slides("section")).length;
   const pdf = await page.pdf({ preferCSSPageSize: true });
   assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g).length, count);

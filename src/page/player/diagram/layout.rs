@@ -275,8 +275,12 @@ fn focus(props: &TimelineProps) -> Focus {
     if let Some(explained) = &props.explained {
         return Focus { part: None, named: explained.explanation.steps.clone() };
     }
+    part_in_focus(&props.run)
+}
+
+pub(super) fn part_in_focus(run: &Run) -> Focus {
     // The prologue, Fix it and the last part show a whole run, and describe no particular steps.
-    let lesson_state = props.run.lesson_state().filter(|lesson_state| {
+    let lesson_state = run.lesson_state().filter(|lesson_state| {
         lesson_state.is_on_its_way()
             && lesson_state.number() > 0
             && !lesson_state.is_at_fix()

@@ -22,7 +22,7 @@ use std::rc::Rc;
 
 use faultline_engine::words::{Lang, Text};
 use faultline_pictures::explanation::Explanation;
-use faultline_pictures::scene::Scene;
+use faultline_pictures::scene::{Scene, Sight, Viewport};
 use yew::prelude::*;
 
 use super::PlayerMessage;
@@ -84,6 +84,23 @@ pub(crate) fn under_and_over(scene: &Rc<Scene>, lang: Lang, lapsed: &[u32]) -> [
         layer(Layer::Lines),
         Html::from_iter([layer(Layer::Texts), layer(Layer::Margins), playhead::names(scene)]),
     ]
+}
+
+/// Draws a run up to its playhead, without controls, for a `size` in pixels.
+#[inline(never)]
+pub(crate) fn still_timeline(run: &Run, lang: Lang, size: (f64, f64)) -> Html {
+    let (timeline, (viewport, _)) = (run.look(), Viewport::enlarged(size, lang));
+    let sight =
+        Sight { focus: layout::part_in_focus(run), ..Sight::up_to(timeline.position(), viewport) };
+    let scene = Rc::new(Scene::in_sight(&timeline, &sight));
+    let ticks = scene.ticks.iter().map(|tick| &tick.label);
+    let times = ticks.chain(scene.breaks.iter().map(|fold| &fold.label));
+    html! {
+        <svg class="diagram-drawing" viewBox={format!("0 0 {} {}", px(scene.frame.width), px(scene.frame.height))}>
+            { Html::from_iter(under_and_over(&scene, lang, &[])) }
+            <g transform={shapes::shift(scene.shift, 0.0)}>{ for times.map(|time| shapes::text("diagram-time", time)) }</g>
+        </svg>
+    }
 }
 
 thread_local! {

@@ -114,14 +114,20 @@ fn own_line(run: &Timeline) -> Option<String> {
 }
 
 pub(crate) fn token((kind, text): (Kind, &str)) -> Html {
-    let class = match kind {
+    match token_class(kind) {
+        Some(class) => html! { <span {class}>{ text }</span> },
+        None => html! { { text } },
+    }
+}
+
+pub(crate) fn token_class(kind: Kind) -> Option<&'static str> {
+    Some(match kind {
         Kind::Keyword => "k",
         Kind::Type => "t",
         Kind::Call => "c",
         Kind::Number => "n",
         Kind::Text => "s",
         Kind::Comment => "m",
-        Kind::Plain => return html! { { text } },
-    };
-    html! { <span {class}>{ text }</span> }
+        Kind::Plain => return None,
+    })
 }

@@ -8,6 +8,22 @@ const MOST_LINES: usize = 8;
 /// The most lines beside the figure of Why?.
 const MOST_OF_FUNCTION: usize = 14;
 
+/// Lists the lines to keep in sight: the `selected` one, the first that contains `text`, and then the `marked` ones.
+pub(super) fn in_order(
+    listings: &Listings,
+    selected: Option<LineId>,
+    text: &str,
+    marked: Vec<LineId>,
+) -> Vec<LineId> {
+    let named = if text.is_empty() { None } else { listings.line_with(text) };
+    let mut wanted: Vec<LineId> = selected.into_iter().chain(named).chain(marked).collect();
+    // A phone may show only the first wanted line, so that line must contain code, not just a comment.
+    if let Some(nth) = wanted.iter().position(|id| !listings.line(*id).code.trim().is_empty()) {
+        wanted.swap(0, nth);
+    }
+    wanted
+}
+
 /// Returns a role and a range of lines around the first `wanted` line, within one function. Adds
 /// the next line first, then other wanted lines, then the rest of the paragraph. Leaves a row for
 /// a missing line, if there is one.

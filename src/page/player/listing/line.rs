@@ -75,6 +75,9 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
         })
     };
     let (above, below) = (gap(true), gap(false));
+    let note = |(kind, text, machines): Note| {
+        html! { <span class="line-note" data-kind={kind}>{ for machines }{ text }</span> }
+    };
     html! {
         <li {class} aria-current={row.has_run.then_some("step")}>
             { above }
@@ -83,7 +86,7 @@ pub(super) fn CodeLine(props: &LineProps) -> Html {
                 <code class="indent" data-indent={indent.clone()} />
                 <span class="code-text">
                     <code><span class="copied-indent">{ indent }</span>{ for tokens_in(code, props.syntax).into_iter().map(token) }</code>
-                    { for notes(lang, row) }
+                    { for notes(lang, row).into_iter().map(note) }
                 </span>
                 { numbers(lang, row, false) }
             </@>
@@ -106,18 +109,28 @@ fn numbers(lang: Lang, row: &Row, of_missing_line: bool) -> Html {
         .collect()
 }
 
-/// Draws a machine's letter or number: `A` for `worker-a`.
-fn badge(lang: Lang, badge: &Badge) -> Html {
+/// Returns a machine's letter or number: `A` for `worker-a`.
+pub(super) fn letters(lang: Lang, badge: &Badge) -> String {
+    if let Some(initial) = &badge.own_initial {
+        return initial.clone();
+    }
     let name = narrate::phrase(lang, &badge.name);
     let last = name.rsplit(['-', ' ']).next().unwrap_or_default();
-    let letters: String = last.chars().take(if last.len() > 2 { 1 } else { 2 }).collect();
-    let class = classes!("line-badge", badge.colour, badge.has_ended.then_some("ended"));
-    html! { <b {class} role="img" aria-label={name.clone()} title={name.clone()}>{ letters.to_ascii_uppercase() }</b> }
+    last.chars().take(if last.len() > 2 { 1 } else { 2 }).collect::<String>().to_ascii_uppercase()
 }
 
-fn notes(lang: Lang, row: &Row) -> Vec<Html> {
+fn badge(lang: Lang, badge: &Badge) -> Html {
+    let name = narrate::phrase(lang, &badge.name);
+    let class = classes!("line-badge", badge.colour, badge.has_ended.then_some("ended"));
+    html! { <b {class} role="img" aria-label={name.clone()} title={name.clone()}>{ letters(lang, badge) }</b> }
+}
+
+/// A note on a line: its kind, its text, and the badges of the machines that it is about.
+type Note = (&'static str, String, Vec<Html>);
+
+pub(super) fn notes(lang: Lang, row: &Row) -> Vec<Note> {
     // Machines with the same note share it.
-    let mut notes: Vec<(&'static str, String, Vec<Html>)> = Vec::new();
+    let mut notes: Vec<Note> = Vec::new();
     let mut add = |kind, text: &str, machine: Option<&Badge>| match notes
         .iter_mut()
         .find(|(_, known, _)| known == text)
@@ -155,8 +168,5 @@ fn notes(lang: Lang, row: &Row) -> Vec<Html> {
     if let Some(change) = row.change {
         add("change", if change == Change::Mistake { UNSAFE } else { CHANGED }.say(lang), None);
     }
-    let note = |(kind, text, machines): (&'static str, String, Vec<Html>)| {
-        html! { <span class="line-note" data-kind={kind}>{ for machines }{ text }</span> }
-    };
-    notes.into_iter().map(note).collect()
+    notes
 }

@@ -9,6 +9,7 @@ pub(crate) mod panel;
 pub(crate) mod printed_code;
 mod rows;
 mod scroll;
+pub(crate) mod still;
 #[cfg(test)]
 mod tests;
 pub(crate) mod why_marks;

@@ -133,15 +133,8 @@ pub(crate) fn CodePanel(PanelProps { run, why, is_mistake_only, excerpt }: &Pane
     });
     let Rows { of_roles, wanted, is_behind } = kept.follower.rows(run, why);
     let listings = kept.follower.tracker.listings();
-    let named =
-        excerpt.as_ref().filter(|text| !text.is_empty()).and_then(|text| listings.line_with(text));
     let selected = kept.selected.as_ref().map(|selected| selected.line);
-    let mut wanted: Vec<LineId> = selected.into_iter().chain(named).chain(wanted).collect();
-    // A phone may show only the first wanted line, so that line must contain code, not just a comment.
-    let has_code = |id: &LineId| !listings.roles[id.role].lines[id.line].code.trim().is_empty();
-    if let Some(nth) = wanted.iter().position(has_code) {
-        wanted.swap(0, nth);
-    }
+    let wanted = excerpt::in_order(listings, selected, excerpt.as_deref().unwrap_or(""), wanted);
     let current = wanted.first().copied().unwrap_or(LineId { role: 0, line: 0 });
     let lacks_a_line = of_roles.iter().flatten().any(|row| row.missing.is_some());
     let few = excerpt.as_ref().map(|_| excerpt::around(listings, &wanted, lacks_a_line));
@@ -243,7 +236,7 @@ fn use_sight(wanted: Vec<LineId>, is_behind: bool) -> (NodeRef, NodeRef) {
 }
 
 /// Returns a role's title, with the machine's name if only one machine has the role.
-fn title(lang: Lang, listing: &Listing, names: &[String]) -> String {
+pub(super) fn title(lang: Lang, listing: &Listing, names: &[String]) -> String {
     let title = phrase(lang, &listing.title);
     match listing.nodes[..] {
         [only] if !title.to_lowercase().contains(&names[only.index()]) => {

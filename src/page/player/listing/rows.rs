@@ -5,14 +5,17 @@ use std::rc::Rc;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::explore::Mistake;
-use faultline_engine::words::narrate::node_name;
+use faultline_engine::own_names::Renaming;
+use faultline_engine::words::Lang;
+use faultline_engine::words::narrate::{node_name, shown_names};
 use faultline_kernel::NodeId;
 use faultline_lessons::listings::{LineId, Listings, Reading, Tracker};
 use faultline_lessons::mistakes::{GuiltyLine, MissingLine, line_to_blame};
 use faultline_lessons::{ReviewTask, Side};
 use faultline_pictures::scene::palette;
+use faultline_pictures::stage::initials;
 use faultline_protocols::ledger::Claimed;
-use faultline_protocols::simulation::Health;
+use faultline_protocols::simulation::{Health, Simulation};
 use faultline_protocols::wording::Phrase;
 
 use super::why_marks::{FigureNumber, WhyMarks};
@@ -27,9 +30,18 @@ const STEPS_AHEAD: usize = 2_000;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Badge {
     pub(super) name: Phrase,
+    /// The letter that the machine has on the stage, if it has an own name.
+    pub(super) own_initial: Option<String>,
     pub(super) colour: &'static str,
     pub(super) health: Health,
     pub(super) has_ended: bool,
+}
+
+fn own_initial(world: &Simulation, node: NodeId) -> Option<String> {
+    world.own_words()?;
+    let (shown, ours) = (shown_names(Lang::En, world), world.names());
+    Renaming::of(world).name(&ours[node.index()])?;
+    Some(initials(&shown, &ours, &world.machines()).swap_remove(node.index()))
 }
 
 /// The effect of the change that a line belongs to.
@@ -224,6 +236,7 @@ impl ListingTracker {
             let position = self.tracker.position(node, step);
             let badge = Badge {
                 name: node_name(world, node),
+                own_initial: own_initial(world, node),
                 colour,
                 health,
                 has_ended: position.has_ended,

@@ -84,7 +84,12 @@ pub(crate) fn AlikeCards(props: &AlikeCardsProps) -> Html {
 
 /// Plays the other runs, and lists them after the user's.
 #[inline(never)]
-fn replayed(run: &Timeline, step: usize, others: &[OtherRun], goes_on: bool) -> Vec<AlikeRun> {
+pub(crate) fn replayed(
+    run: &Timeline,
+    step: usize,
+    others: &[OtherRun],
+    goes_on: bool,
+) -> Vec<AlikeRun> {
     let others = others.iter().map_while(|other| {
         let script = Script::parse_with(&other.script, &[run.setup().entry]).ok()?;
         Some(AlikeRun::new(&script.play().timeline, other.step as usize, goes_on))
@@ -92,7 +97,7 @@ fn replayed(run: &Timeline, step: usize, others: &[OtherRun], goes_on: bool) -> 
     [AlikeRun::new(run, step, goes_on)].into_iter().chain(others).collect()
 }
 
-fn figure(figures: &Viewpoint, scene: &Rc<Scene>, goes_on: bool, lang: Lang) -> Html {
+pub(crate) fn figure(figures: &Viewpoint, scene: &Rc<Scene>, goes_on: bool, lang: Lang) -> Html {
     let (Viewpoint { band, now, .. }, visible) = (figures, figures.visible(scene));
     let ([under, over], moved) = (under_and_over(scene, lang, &[]), shift(scene.shift, 0.0));
     let future = Rect { x: *now, w: visible.w - scene.shift - now, ..visible };

@@ -6,7 +6,7 @@
 pub(crate) mod cards;
 #[cfg(test)]
 mod tests;
-mod view;
+pub(crate) mod view;
 
 use std::rc::Rc;
 

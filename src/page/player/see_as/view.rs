@@ -21,13 +21,13 @@ use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::named::unbroken;
 use crate::page::widgets::prose::with_code;
 
-const HAS_SEEN: Text = Text::new("What {} has seen", "{} 看到了什么");
+pub(crate) const HAS_SEEN: Text = Text::new("What {} has seen", "{} 看到了什么");
 const NOTHING_YET: Text = Text::new("Nothing yet.", "还什么都没看到。");
 const EARLIER: Text = Text::new("{} earlier steps", "此前还有 {} 步");
 const CLOSE: Text = Text::new("See everything again", "回到全局视角");
 const RULED_OUT: Text = Text::new("Just ruled out", "刚刚排除的运行");
 
-const ALIKE: [Text; 2] = [
+pub(crate) const ALIKE: [Text; 2] = [
     Text::new("{} cannot tell these runs apart.", "{} 分不清这几次运行。"),
     Text::new(
         "Its lane is the same in each. The rest is hidden from it.",

@@ -55,6 +55,9 @@ pub(crate) struct StageViewProps {
     /// The fraction at which the animation is frozen for a film's frame, regardless of the clock.
     #[prop_or_default]
     pub(crate) held_at: Option<f64>,
+    /// Whether the stage is the picture of a slide. It then points at nothing, and does not depend on the lesson's words.
+    #[prop_or_default]
+    pub(crate) is_still: bool,
     /// The codes of a dragged fault's possible targets, each with whether the fault is over it. Each position of the
     /// fault makes a new run, so the stage skips the full scan for its `StageNeeds`.
     #[prop_or_default]
@@ -94,8 +97,11 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
     });
     let motion = motion.borrow();
     let (survey, layout, moment) = (&motion.survey, &motion.layout, &frame.picture.moment);
-    let next =
-        if frame.is_moving { None } else { hint::your_turn(&props.run, layout, &frame.picture) };
+    let next = if frame.is_moving || props.is_still {
+        None
+    } else {
+        hint::your_turn(&props.run, layout, &frame.picture)
+    };
     use_effect_with(next, |_| focus::follow());
     // The hint has done its job once an envelope was touched.
     let is_known = use_mut_ref(|| false);
@@ -103,12 +109,14 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
     *is_known.borrow_mut() |= matches!(touch.open.get(), Some(Target::Message(_)))
         || numbers.any(|number| touch.pulled(number).is_some());
     let hints = !*is_known.borrow()
+        && !props.is_still
         && props.targets.is_none()
         && !frame.is_moving
         && matches!(next, None | Some(Target::Message(_)));
     let hint = hints.then(|| hint::at_an_envelope(props.lang, layout, &frame, next)).flatten();
     let cards = CardDrawing::all(survey, layout, moment, frame.passed).into_iter();
-    let quiet = irrelevant::machines(&props.run, survey, moment);
+    let quiet =
+        if props.is_still { Vec::new() } else { irrelevant::machines(&props.run, survey, moment) };
     let cards = cards.map(|mut card| {
         if viewpoint.is_some_and(|own| own != card.node) {
             return veil::card(survey, layout, card.node).unwrap_or_default();

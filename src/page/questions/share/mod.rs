@@ -33,7 +33,7 @@ use export::picture::Format;
 use export::{Export, use_exports};
 
 const PART: Text = Text::new("Link to this part of the lesson", "课程当前这一屏的链接");
-const WHOLE: Text = Text::new("Link to this lesson", "这节课程的链接");
+pub(crate) const WHOLE: Text = Text::new("Link to this lesson", "这节课程的链接");
 const OWN: Text = Text::new("For your slides and wiki", "用于你的幻灯片和 wiki");
 const UP_TO_HERE: Text =
     Text::new("Each shows the run up to the current step.", "导出的内容都截至当前这一步。");
@@ -58,8 +58,9 @@ const EXPORTS: [(RunExport, Text); 9] = [
     (RunExport::Embed("embed&play"), Text::new("Embed, playing by itself", "嵌入并自动播放")),
     (RunExport::Handout, Text::new("Print a hand-out", "打印讲义")),
 ];
-/// The sizes of exported pictures. The timeline's height follows from its lanes.
-const STAGE: (i32, i32) = (1024, 576);
+/// The size of a stage that fills a 16:9 picture below its headings.
+const STAGE: (i32, i32) = (1024, 488);
+/// The size of a timeline whose height follows from its lanes, unless the style sheet gives it one.
 pub(crate) const TIMELINE: (i32, i32) = (1280, 0);
 
 #[derive(Clone, Copy)]
@@ -106,7 +107,8 @@ pub fn SharePanel(props: &BoardProps) -> Html {
             Export::Picture(format, "stage", titled(props, stage))
         }
         RunExport::Timeline(format) => {
-            Export::Picture(format, "timeline", titled(props, timeline(props)))
+            let timeline = html! { <div class="fills-picture">{ timeline(props) }</div> };
+            Export::Picture(format, "timeline", titled(props, timeline))
         }
         RunExport::Mermaid => Export::Mermaid(mermaid_ask(props)),
         RunExport::Film => Export::Film(props.run.clone(), title(props)),

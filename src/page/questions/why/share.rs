@@ -70,7 +70,7 @@ impl OpenWhy {
     /// Draws the picture to export. `static/drawing.js` puts each child of a heading on its own line.
     fn picture(&self) -> Html {
         if !self.shows_all {
-            return poster(&self.shown.look(), &self.explanation, self.lang);
+            return poster(&self.shown.look(), &self.explanation, self.lang, (1280.0, 720.0));
         }
         let mut run = self.shown.copy_at_last_step();
         run.change(|run| run.seek(self.last_drawn()));

@@ -10,7 +10,7 @@ use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
-use super::picture::{download, import_module};
+use super::picture::import_module;
 use crate::page::player::film::Film;
 use crate::page::player::run::Run;
 use crate::page::player::stage::{MOVE_END, StageView, StageViewProps};
@@ -37,7 +37,7 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn bytes(this: &Camera) -> usize;
     #[wasm_bindgen(method, catch)]
-    fn finish(this: &Camera) -> Result<JsValue, JsValue>;
+    fn save(this: &Camera, name: &str) -> Result<(), JsValue>;
 }
 
 const STAGE: (i32, i32) = (960, 420);
@@ -135,7 +135,7 @@ pub(super) async fn save(
     .await;
     stage.destroy();
     recorded?;
-    download(&camera.finish()?, &format!("faultline-{name}.gif"))
+    camera.save(&format!("faultline-{name}.gif"))
 }
 
 /// Lists the captions, each with the step at which it appears. Uses the lesson's texts for the

@@ -1,13 +1,13 @@
 //! Exports a picture or a film as a file, a text to paste, or pages to print. Content that needs a
 //! layout is first rendered in a hidden element.
 
+pub(crate) mod deck;
 mod film;
 mod paper;
 pub(crate) mod picture;
 pub(crate) mod text;
 
 use std::cell::Cell;
-use std::pin::Pin;
 
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
@@ -18,6 +18,7 @@ use yew::prelude::*;
 
 use crate::page::player::run::Run;
 use crate::page::widgets::busy;
+use deck::Deck;
 use picture::Format;
 use text::Pasteable;
 
@@ -40,22 +41,16 @@ const FAILED: Text =
 pub(crate) enum Export {
     /// A drawing, and the word for it in the file's name.
     Picture(Format, &'static str, Html),
+    /// Drawings, each in an element whose `data-file` names its file, and the name of their archive.
+    Pictures(Format, String, Html),
     /// A run up to its current step, and its title.
     Film(Run, String),
     Mermaid(RunTextAsk),
     /// The HTML that embeds a run, given its link and the query to add.
     Embed(String, String),
     Handout(Html),
-    /// A course's slides, and whether they have the speaker's notes.
-    Slides(Box<SlideWriter>, bool),
+    Deck(Deck),
 }
-
-/// Writes slides within an element, and tells the number of each as it goes.
-pub(crate) type SlideWriter =
-    dyn for<'a> FnOnce(
-        &'a Element,
-        &'a dyn Fn(usize),
-    ) -> Pin<Box<dyn Future<Output = Result<Element, JsValue>> + 'a>>;
 
 /// Draws a button for each choice, and a status line. `export` maps the pressed choice to its `Export`.
 #[hook]
@@ -68,7 +63,9 @@ pub(crate) fn use_exports<Choice: Copy + 'static>(
     let (presses, chosen) = *pressed;
     let (source, status_line, export) = (use_node_ref(), use_node_ref(), chosen.map(export));
     let unseen = match &export {
-        Some(Export::Picture(.., content) | Export::Handout(content)) => content.clone(),
+        Some(
+            Export::Picture(.., content) | Export::Pictures(.., content) | Export::Handout(content),
+        ) => content.clone(),
         _ => Html::default(),
     };
     use_effect_with(presses, {
@@ -164,16 +161,21 @@ impl Job {
                 return Ok(FILMED.say(*lang).into());
             }
             Export::Picture(format, subject, _) => picture::save(source, format, subject).await?,
-            Export::Handout(_) => {
-                paper::print(source, "static/handout.css", paper::handout(source)).await?;
+            Export::Pictures(format, name, _) => {
+                self.show_status(busy::ONE_MOMENT.say(*lang).into());
+                picture::save_each(source, format, &name).await?;
             }
-            Export::Slides(write, has_notes) => {
+            Export::Handout(_) => {
+                paper::print(source, "static/handout.css", "", paper::handout(source)).await?;
+            }
+            Export::Deck(deck) => {
                 let count = |number: usize| {
                     self.show_status(fill(PREPARING.say(*lang), &[number.to_string()]).into());
                 };
-                let pages = write(source, &count);
-                let css = if has_notes { "static/deck-notes.css" } else { "static/deck.css" };
-                paper::print(source, css, pages).await?;
+                let css = if deck.has_notes { "static/deck-notes.css" } else { "static/deck.css" };
+                let title = deck.title.clone();
+                paper::print(source, css, &title, deck::render(*lang, deck, source, &count))
+                    .await?;
             }
         }
         Ok(Html::default())

@@ -1,7 +1,7 @@
 //! Prints a hand-out or slides instead of the page's own content.
 
 use gloo::events::EventListener;
-use gloo::utils::{body, document_element, head, window};
+use gloo::utils::{body, document, document_element, head, window};
 use js_sys::Promise;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};
@@ -10,10 +10,11 @@ use super::picture::image;
 use crate::page::widgets::{busy, dom};
 
 /// Loads a style sheet, builds the pages, and prints them, unless `source` has been removed from
-/// the document by then.
+/// the document by then. A `title` that is not empty becomes the name of the PDF.
 pub(super) async fn print(
     source: &Element,
     css: &str,
+    title: &str,
     pages: impl Future<Output = Result<Element, JsValue>>,
 ) -> Result<(), JsValue> {
     // Remove leftovers of the last print, because not every browser fires `afterprint`.
@@ -34,7 +35,12 @@ pub(super) async fn print(
     let sheet = dom::element("div", &[("id", "handout")])?;
     sheet.append_child(&*pages?)?;
     body().append_child(&sheet)?;
+    let usual_title = document().title();
+    if !title.is_empty() {
+        document().set_title(title);
+    }
     let clear = move |_: &_| {
+        document().set_title(&usual_title);
         sheet.remove();
         style.remove();
     };

@@ -2,7 +2,7 @@
 
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 
 use crate::page::widgets::{busy, dom};
 
@@ -13,10 +13,10 @@ extern "C" {
 
     /// The module `static/drawing.js`.
     type Painter;
-    #[wasm_bindgen(method, catch)]
-    fn poster(this: &Painter, source: &Element) -> Result<JsValue, JsValue>;
     #[wasm_bindgen(method)]
-    fn png(this: &Painter, source: &Element) -> Promise;
+    fn save(this: &Painter, source: &Element, extension: &str, name: &str) -> Promise;
+    #[wasm_bindgen(method, js_name = saveEach)]
+    fn save_each(this: &Painter, source: &Element, extension: &str, name: &str) -> Promise;
     #[wasm_bindgen(method)]
     fn image(this: &Painter, drawing: &Element) -> Promise;
 }
@@ -27,29 +27,42 @@ pub(crate) enum Format {
     Png,
 }
 
+impl Format {
+    fn extension(self) -> &'static str {
+        match self {
+            Format::Svg => "svg",
+            Format::Png => "png",
+        }
+    }
+}
+
 async fn painter() -> Result<Painter, JsValue> {
     Ok(import_module("./static/drawing.js").await?.unchecked_into())
+}
+
+/// Waits until all in `place` is drawn, which may take a worker's answer. Fails if `place` leaves the document.
+pub(super) async fn finished(place: &Element) -> Result<(), JsValue> {
+    while place.is_connected() {
+        busy::yew_is_idle().await;
+        if dom::all(place, "[aria-busy]").is_empty() {
+            return Ok(());
+        }
+    }
+    Err("stopped".into())
 }
 
 /// Saves the headings and drawings in `source` as one file.
 pub(super) async fn save(source: &Element, format: Format, subject: &str) -> Result<(), JsValue> {
     let painter = painter().await?;
     busy::laid_out().await;
-    let drawing = source.query_selector("svg")?.filter(|drawing| drawing.is_connected());
-    drawing.ok_or("no drawing")?;
-    let (address, extension) = match format {
-        Format::Svg => (painter.poster(source)?, "svg"),
-        Format::Png => (painter.png(source).await?, "png"),
-    };
-    download(&address, &format!("faultline-{subject}.{extension}"))
+    painter.save(source, format.extension(), &format!("faultline-{subject}")).await.map(drop)
 }
 
-/// Downloads the file at `address` under the file name `name`.
-pub(super) fn download(address: &JsValue, name: &str) -> Result<(), JsValue> {
-    let address = address.as_string().unwrap_or_default();
-    let link = dom::element("a", &[("href", &address), ("download", name)])?;
-    link.unchecked_into::<HtmlElement>().click();
-    Ok(())
+/// Saves each drawing in `source` as a file of its own. Several files go into an archive with this `name`.
+pub(super) async fn save_each(source: &Element, format: Format, name: &str) -> Result<(), JsValue> {
+    let painter = painter().await?;
+    finished(source).await?;
+    painter.save_each(source, format.extension(), name).await.map(drop)
 }
 
 /// Makes an `<img>` of a drawing.

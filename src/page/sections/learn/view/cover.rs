@@ -93,18 +93,21 @@ impl PartialEq for CloseUpProps {
 fn CloseUpView(CloseUpProps { close_up }: &CloseUpProps) -> Html {
     let room = use_node_ref();
     let (width, height) = use_size(&room, USUAL_ROOM);
-    let CloseUpDrawing { size, wires, cards } = close_up.drawing((width.into(), height.into()));
+    html! { <div class="close-up-room" ref={room}>{ close_up_in(close_up, (width.into(), height.into())) }</div> }
+}
+
+/// Draws a close-up for a `room` in pixels.
+pub(crate) fn close_up_in(close_up: &CloseUp, room: (f64, f64)) -> Html {
+    let CloseUpDrawing { size, wires, cards } = close_up.drawing(room);
     html! {
-        <div class="close-up-room" ref={room}>
-            <svg class="close-up s-inert" viewBox={format!("0 0 {} {}", tenths(size.0), tenths(size.1))} aria-hidden="true">
-                { shapes(&wires) }
-                for card in cards {
-                    <g class={card.class}>
-                        for (class, layer) in &card.layers { <g class={*class}>{ shapes(layer) }</g> }
-                    </g>
-                }
-            </svg>
-        </div>
+        <svg class="close-up s-inert" viewBox={format!("0 0 {} {}", tenths(size.0), tenths(size.1))} aria-hidden="true">
+            { shapes(&wires) }
+            for card in cards {
+                <g class={card.class}>
+                    for (class, layer) in &card.layers { <g class={*class}>{ shapes(layer) }</g> }
+                </g>
+            }
+        </svg>
     }
 }
 

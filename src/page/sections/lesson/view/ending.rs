@@ -24,8 +24,8 @@ use crate::page::widgets::context::{on_click, on_press, sender, use_lang};
 use crate::page::widgets::icons::{Icon, icon};
 use crate::page::widgets::modal::Modal;
 
-const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
-const SAME_FAULT: Text = Text::new("After, same fault", "之后，故障相同");
+pub(crate) const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
+pub(crate) const SAME_FAULT: Text = Text::new("After, same fault", "之后，故障相同");
 const OWN_FIX: Text = Text::new("With your fix", "用你的方案");
 const ANOTHER_WAY: Text = Text::new("Another way", "另一种做法");
 const DIFFERENT_RUNS: Text = Text::new("The cure, in a different run", "修复后，运行条件不同");
@@ -106,7 +106,7 @@ pub(crate) fn comparison(
             <div class={classes!(bad.then_some("bad"))}>
                 { heads.get(nth).cloned() }
                 <small>{ &side.label }</small>
-                <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ marked_headline(lang, arena, &[], &side.books, &side.headline) }</p>
+                <p>{ icon(if bad { Icon::Bad } else { unharmed }) }{ " " }{ marked_headline(lang, arena, &[], &side.books, (&side.headline, &side.renaming)) }</p>
                 if let Some(omission) = omission { <small role="note">{ omission }</small> }
                 <dl>
                     for (name, balance) in &side.accounts { <div><dt>{ name }</dt><dd>{ balance.to_string() }</dd></div> }

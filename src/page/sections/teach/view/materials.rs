@@ -10,14 +10,14 @@ use faultline_lessons::{Lesson, LessonState, find};
 use yew::prelude::*;
 
 use super::courses::{OPTIONAL, clock};
-use super::deck::slides;
+use super::deck::print;
 use crate::page::base::route::Route;
 use crate::page::player::diagram::TimelineView;
 use crate::page::player::listing::printed_code::{
     exercise_code, printed_code, printed_cure, printed_fixes,
 };
 use crate::page::player::run::Run;
-use crate::page::questions::share::export::{Export, SlideWriter, use_exports};
+use crate::page::questions::share::export::{Export, use_exports};
 use crate::page::sections::teach::course::course_link;
 use crate::page::widgets::context::use_lang;
 use crate::page::widgets::modal::Modal;
@@ -84,11 +84,12 @@ fn MaterialsDialog(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
         Text::new("Faultline: {} lessons", "Faultline：{} 课").say(lang),
         &[plan.taught().count().to_string()],
     );
+    let title = if title.is_empty() { counted.as_str() } else { title };
     let agenda = |has_link: bool| {
         html! {
             <>
                 <figure>{ qr(lang, &link) }{ local.clone() }</figure>
-                <h1>{ if title.is_empty() { &counted } else { title }.to_owned() }</h1>
+                <h1>{ title }</h1>
                 { schedule(lang, plan) }
                 if has_link { <p>{ link.clone() }</p> }
             </>
@@ -96,17 +97,14 @@ fn MaterialsDialog(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
     };
     let export = |choice| match choice {
         MaterialsExport::Plan => Export::Handout(agenda(plan.own_lessons().next().is_none())),
-        MaterialsExport::Lessons => Export::Handout(
-            plan.lessons.iter().filter_map(|id| page(lang, plan, find(id)?)).collect(),
-        ),
+        MaterialsExport::Lessons => Export::Handout(html! {
+            <>
+                <header class="handout-course">{ title }</header>
+                { for plan.lessons.iter().filter_map(|id| page(lang, plan, find(id)?)) }
+            </>
+        }),
         MaterialsExport::Slides { has_notes } => {
-            let (agenda, plan) = (agenda(false), plan.clone());
-            let write: Box<SlideWriter> = Box::new(move |source, count| {
-                Box::pin(
-                    async move { slides(lang, agenda, (&plan, has_notes), source, count).await },
-                )
-            });
-            Export::Slides(write, has_notes)
+            Export::Deck(print::course(lang, title, agenda(false), plan.clone(), has_notes))
         }
     };
     let exports = use_exports(lang, &EXPORTS, &export);

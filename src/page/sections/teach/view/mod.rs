@@ -7,7 +7,6 @@ mod countdown;
 pub(crate) mod courses;
 pub(crate) mod deck;
 pub(crate) mod exercise;
-mod fitting;
 mod materials;
 pub(crate) mod own_lessons;
 mod planner;
