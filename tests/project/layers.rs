@@ -27,11 +27,12 @@ const LAYERS: &[(&str, &[Layer])] = &[
         "crates/engine/src",
         &[
             ("figure", &[]),
-            ("catalog", &[]),
-            (CORE, &["catalog"]),
+            ("own_names", &[]),
+            ("catalog", &["own_names"]),
+            (CORE, &["own_names", "catalog"]),
             ("fix", &["catalog", CORE]),
             ("experiments", &[CORE]),
-            ("words", &["figure", "catalog", CORE, "fix"]),
+            ("words", &["figure", "own_names", "catalog", CORE, "fix"]),
             ("judge", &["catalog", CORE, "fix", "words"]),
         ],
     ),
@@ -54,6 +55,7 @@ const LAYERS: &[(&str, &[Layer])] = &[
             ("typeset", &[]),
             ("scene", &["breaches", "explanation", "faults", "key_moments", "typeset"]),
             ("stage", &["breaches", "scene", "typeset"]),
+            ("own_names_tests", &["explanation", "key_moments", "scene", "stage"]),
         ],
     ),
     (

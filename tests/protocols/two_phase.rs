@@ -48,7 +48,7 @@ fn a_coordinator_can_die_after_it_has_told_one_bank() {
     assert_eq!(in_doubt(&run), 1);
     assert_eq!(run.world().books().payments[0].times(), 1, "bank-north has done its part");
     let last = (1..=run.len()).filter_map(|step| run.record(step)).find(|it| !it.unsent.is_empty());
-    let said = step_sentence(Lang::En, &run.world().names(), &last.expect("it dies in a step"));
+    let said = step_sentence(Lang::En, run.world(), &last.expect("it dies in a step"));
     assert!(said.ends_with("and crashes before it tells bank-south to commit."), "{said}");
     run.give(Span::ZERO, &Instruction::Do(Action::Restart(SERVICE)), None).expect("it is down");
     run.play(Until::Quiet).expect("it knows what it decided");

@@ -8,6 +8,7 @@ use faultline_protocols::simulation::Simulation;
 
 pub use faultline_protocols::{ARENAS, Arena, Entry, Name};
 
+use crate::own_names::{Nameable, OwnNames, Renaming};
 use crate::run::draws::Draws;
 
 /// Lists the built-in protocols.
@@ -49,6 +50,8 @@ pub struct Setup {
     pub seed: Seed,
     /// The steps that get another of the seed's draws than their own. Most runs have none.
     pub draws: Draws,
+    /// The user's own names for what is shown. Setups that differ only in these are equal.
+    pub names: OwnNames,
 }
 
 impl Setup {
@@ -72,7 +75,8 @@ impl Setup {
     /// Sets up a protocol with default settings and seed 1.
     pub fn of(entry: &'static Entry) -> Setup {
         let settings = Settings::defaults(entry.knobs);
-        Setup { entry, settings, seed: Seed::Number(1), draws: Draws::default() }
+        let (draws, names) = Default::default();
+        Setup { entry, settings, seed: Seed::Number(1), draws, names }
     }
 
     /// Returns the random numbers of a step. Steps count from 1.
@@ -85,13 +89,23 @@ impl Setup {
         self.entry.assumptions(&self.settings)
     }
 
+    /// Returns what puts this setup's own names into a text.
+    pub fn renaming(&self) -> Renaming {
+        if self.names.is_empty() { Renaming::default() } else { Renaming::of(&self.open()) }
+    }
+
     /// Builds the simulation, before its first step.
     pub fn open(&self) -> Simulation {
         let world = (self.entry.open)(&self.settings);
-        match self.entry.descriptor().dialect {
+        let mut world = match self.entry.descriptor().dialect {
             Some(dialect) => world.speaking(dialect),
             None => world,
+        };
+        if !self.names.is_empty() {
+            let all = Nameable::all(std::slice::from_ref(&world));
+            Renaming::new(&all, &self.names).give_to(&mut world);
         }
+        world
     }
 }
 

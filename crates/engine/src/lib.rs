@@ -14,6 +14,7 @@ pub mod judge;
 pub mod link;
 pub mod measure;
 pub mod own_code;
+pub mod own_names;
 pub mod replay;
 pub mod run;
 pub mod script;

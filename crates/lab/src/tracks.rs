@@ -56,14 +56,14 @@ pub struct TrackStretch {
 }
 
 impl Track {
-    fn of(lang: Lang, sweep: &Sweep) -> Track {
+    fn of(lang: Lang, run: &Timeline, sweep: &Sweep) -> Track {
         let describe = |stretch: &Stretch| TrackStretch {
             from: stretch.from,
             to: stretch.to,
             tone: tone(sweep, stretch),
             label: label(sweep, stretch).say(lang).into(),
             range: say::range(lang, sweep, stretch),
-            outcome: say::ending_among(lang, sweep, stretch),
+            outcome: run.renamed(say::ending_among(lang, sweep, stretch)),
         };
         Track {
             reach: sweep.reach(),
@@ -200,7 +200,7 @@ impl TrackPainter {
             topic: Topic::Tracks,
             number: self.number,
             sweep: self.waiting.pop()?,
-            track: Track::of(self.lang, sweep),
+            track: Track::of(self.lang, &self.swept.run, sweep),
         }))
     }
 }

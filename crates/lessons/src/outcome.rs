@@ -1,5 +1,6 @@
 //! How the two runs of a lesson end, and what differs between them.
 
+use faultline_engine::own_names::Renaming;
 use faultline_engine::replay::interference;
 use faultline_engine::run::news::is_fault_or_repair;
 use faultline_engine::script::{Change, Script, Vocabulary, judge};
@@ -28,6 +29,8 @@ pub struct Outcome {
     pub messages: usize,
     /// Whether a law was broken.
     pub is_bad: bool,
+    /// The run's own names, which the texts above have.
+    pub renaming: Renaming,
 }
 
 impl Outcome {
@@ -41,10 +44,12 @@ impl Outcome {
         let broken = reports.filter(|it| it.verdict == Verdict::Broken).map(|it| it.law);
         let broken: Vec<Law> = broken.collect();
         let (headline, _) = news_of_run(lang, timeline, broken.iter().copied());
-        let named = |it: &Account| (account_name(lang, arena, it.owner), it.balance);
+        let named =
+            |it: &Account| (timeline.renamed(account_name(lang, arena, it.owner)), it.balance);
         let shown = if narrate::has_balances(timeline) { &books.accounts[..] } else { &[] };
         let accounts = shown.iter().map(named).collect();
-        Outcome { label, is_bad: !broken.is_empty(), headline, books, accounts, messages }
+        let (is_bad, renaming) = (!broken.is_empty(), Renaming::of(timeline.world()));
+        Outcome { label, is_bad, headline, books, accounts, messages, renaming }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use faultline_engine::Index;
 use faultline_engine::script::About;
-use faultline_engine::words::narrate::{span, spoken_names, step_sentence};
+use faultline_engine::words::narrate::{span, step_sentence};
 use faultline_engine::words::{Lang, Text, say};
 use faultline_kernel::NodeId;
 use faultline_protocols::Role;
@@ -153,9 +153,8 @@ impl Answer {
 
     pub(super) fn why(&self, lang: Lang, rehearsal: &Rehearsal) -> String {
         let timeline = rehearsal.timeline();
-        let names = spoken_names(lang, timeline.world());
         let sentences = self.reasons.iter().filter_map(|step| {
-            let sentence = step_sentence(lang, &names, &*timeline.record(*step)?);
+            let sentence = step_sentence(lang, timeline.world(), &*timeline.record(*step)?);
             let time = span(lang, timeline.index().time(*step));
             Some(say(lang, "At {}: {}", "{}时：{}", &[&time, &sentence]))
         });

@@ -7,6 +7,9 @@ mod breaches;
 pub mod explanation;
 mod faults;
 pub mod key_moments;
+#[cfg(test)]
+mod own_names_tests;
 pub mod scene;
+pub mod slide_fit;
 pub mod stage;
 pub mod typeset;

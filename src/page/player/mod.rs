@@ -14,6 +14,7 @@ pub(crate) mod free_play;
 pub(crate) mod inspect;
 pub(crate) mod listing;
 pub(crate) mod menu;
+mod naming;
 pub(crate) mod opening;
 pub(crate) mod origin;
 pub(crate) mod own_code;

@@ -154,7 +154,9 @@ impl Run {
     }
 
     /// Creates a run of `timeline` from which Undo returns to this run.
-    pub(crate) fn revised(&self, timeline: Timeline) -> Run {
+    /// It keeps this run's own names.
+    pub(crate) fn revised(&self, mut timeline: Timeline) -> Run {
+        timeline.rename(self.look().setup().names.clone());
         let mut run = Run {
             earlier: self.earlier.clone(),
             guide: self.guide.clone(),
@@ -163,6 +165,11 @@ impl Run {
         };
         run.remember(self.saved());
         run
+    }
+
+    /// Returns a new handle with all else of this run, around another timeline.
+    pub(super) fn with_timeline(&self, timeline: Timeline) -> Run {
+        Run { source: TimelineOwner::Own(Rc::new(RefCell::new(timeline))), ..self.clone() }
     }
 
     /// Makes Undo return from this run to `left`, which stays open.

@@ -1,5 +1,6 @@
 //! The page's sentences about runs, from [`faultline_engine::words`].
 
+use faultline_engine::own_names::Renaming;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{Lapse, PlayError, RunFault, Timeline};
@@ -44,13 +45,13 @@ pub(crate) fn seconds(time: Span) -> String {
 }
 
 /// Splits a headline into clauses, each with its separator and whether it is about a successful payment.
-/// `calls` has the names of the requests, if they have any.
+/// `calls` has the names of the requests, if they have any. The headline comes with the renaming that it has had.
 pub(crate) fn parts_of_calls(
     lang: Lang,
     arena: &Arena,
     calls: &[String],
     books: &Books,
-    headline: &str,
+    (headline, renaming): (&str, &Renaming),
 ) -> Vec<(String, bool)> {
     let mut fine = Vec::new();
     for payment in &books.payments {
@@ -58,7 +59,7 @@ pub(crate) fn parts_of_calls(
             let part =
                 format!("{} {outcome}", narrate::request_name(lang, arena, calls, payment.id));
             let at = fine.partition_point(|(_, _, id)| *id < payment.id);
-            fine.insert(at, (part, outcome, payment.id));
+            fine.insert(at, (renaming.apply(part), outcome, payment.id));
         }
     }
     let semicolon = Text::new("; ", "；").say(lang);
@@ -69,7 +70,7 @@ pub(crate) fn parts_of_calls(
         let part = match fine.iter().find(|(known, ..)| known == part) {
             Some((_, outcome, _)) if calls.is_empty() && fine.len() > MOST_LISTED_SINGLY => {
                 let alike = fine.iter().filter(|(_, other, _)| other == outcome);
-                let ids: Vec<String> = alike.map(|(.., id)| id.to_string()).collect();
+                let ids: Vec<String> = alike.map(|(.., id)| renaming.number(*id)).collect();
                 let ids = ids.join(Text::new(", ", "、").say(lang));
                 (format!("{} {outcome}", arena.payment.say(lang).replace("{id}", &ids)), true)
             }
@@ -348,7 +349,7 @@ mod tests {
         let (arena, books) = (run.setup().entry.arena, run.world().books());
         for lang in Lang::ALL {
             let headline = narrate::headline(lang, arena, &books);
-            let parts = parts_of_calls(lang, arena, &[], &books, &headline);
+            let parts = parts_of_calls(lang, arena, &[], &books, (&headline, &Renaming::default()));
             assert_eq!(
                 parts.iter().map(|(_, is_fine)| *is_fine).collect::<Vec<_>>(),
                 [false, true]

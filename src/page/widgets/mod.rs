@@ -13,6 +13,7 @@ pub(crate) mod jump;
 pub(crate) mod keyboard;
 pub(crate) mod manual;
 pub(crate) mod modal;
+pub(crate) mod name_fields;
 pub(crate) mod named;
 pub(crate) mod names;
 pub(crate) mod prose;

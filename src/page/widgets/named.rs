@@ -1,5 +1,6 @@
 //! Formats a text: node names get the colours of their cards and lanes, and backticks mark code.
 
+use faultline_engine::own_names::Renaming;
 use faultline_engine::words::Lang;
 use faultline_pictures::scene::{GREY, palette};
 use faultline_protocols::simulation::Simulation;
@@ -9,8 +10,10 @@ use yew::prelude::*;
 use super::names::{Part, in_all_languages, parts};
 use super::prose::with_code;
 
+/// Draws a text with the world's own names, and each machine's name in its colour.
 pub(crate) fn coloured(world: &Simulation, text: &str) -> Html {
-    marked(&in_all_languages(world), &palette(world).repeat(Lang::ALL.len()), text)
+    let text = Renaming::of(world).apply(text.into());
+    marked(&in_all_languages(world), &palette(world).repeat(Lang::ALL.len()), &text)
 }
 
 /// Keeps each name such as `worker-a` on one line. A browser would break it at the hyphen.

@@ -40,12 +40,14 @@ fn name_at(names: &[String], text: &str) -> Option<(usize, usize)> {
     if text.starts_with("Oracle") {
         return None;
     }
-    names.iter().enumerate().find_map(|(node, name)| {
+    let found = names.iter().enumerate().filter_map(|(node, name)| {
         let is_it = text.get(..name.len())?.eq_ignore_ascii_case(name);
         let goes_on =
             text[name.len()..].starts_with(|it: char| it.is_ascii_alphanumeric() || it == '-');
         (is_it && !goes_on).then_some((node, name.len()))
-    })
+    });
+    // An own name may begin with another: `pay` and `pay 2`.
+    found.min_by_key(|(_, length)| usize::MAX - length)
 }
 
 #[cfg(test)]

@@ -17,6 +17,7 @@ use super::draws::Draws;
 use super::index::{Index, UnderWay};
 use super::instruction::Instruction;
 use crate::catalog::Setup;
+use crate::own_names::Renaming;
 
 /// The number of steps between snapshots. 100,000 steps keep about 1,500 worlds, and a seek replays at most 63 steps.
 /// `make bench` prints what that costs in time and memory.
@@ -128,6 +129,13 @@ impl Branch {
             latest: None,
             records: RefCell::default(),
             singles: RefCell::default(),
+        }
+    }
+
+    /// Has all worlds of this branch carry other own names.
+    pub(super) fn rename(&mut self, renaming: &Renaming) {
+        for snapshot in &mut self.snapshots {
+            renaming.give_to(Rc::make_mut(&mut snapshot.world));
         }
     }
 

@@ -12,6 +12,7 @@ use super::index::{Index, UnderWay};
 use super::instruction::{Instruction, Move, Rule, Until};
 use super::slow::{Slow, SlowWires};
 use crate::catalog::Setup;
+use crate::own_names::{OwnNames, Renaming};
 
 /// The maximum number of steps in a branch.
 pub(crate) const MOST_STEPS: usize = 200_000;
@@ -118,6 +119,21 @@ impl Timeline {
     /// Returns the protocol, settings and seed that all branches start from.
     pub fn setup(&self) -> &Setup {
         &self.setup
+    }
+
+    /// Gives the run other own names. No step changes.
+    pub fn rename(&mut self, names: OwnNames) {
+        if self.setup.names != names {
+            self.setup.names = names;
+            let renaming = self.setup.renaming();
+            renaming.give_to(&mut self.world);
+            self.branches.iter_mut().for_each(|branch| branch.rename(&renaming));
+        }
+    }
+
+    /// Puts the run's own names into a finished text.
+    pub fn renamed(&self, text: impl Into<String>) -> String {
+        Renaming::of(&self.world).apply(text.into())
     }
 
     /// Returns the rules that the run was started with.

@@ -17,8 +17,9 @@ use super::task::{OF_A_QUESTION, TELLING, lesson_line};
 use super::variation::{Variation, VariationUse};
 use super::vocabulary::{Vocabulary, find_law, unknown};
 use super::words::{Line, Words};
-use super::{Lined, MOST_BYTES, MOST_LINES, Script, replay_line};
+use super::{Lined, MOST_BYTES, MOST_LINES, Script, name_lines, replay_line};
 use crate::catalog::{self, Entry, Setup};
+use crate::own_names::OwnNames;
 use crate::run::instruction::{Rule, Trigger};
 
 const MOST_ERRORS: usize = 100;
@@ -51,10 +52,14 @@ fn read(
         has_sequels: runs.len() > 1,
         replays_faults: false,
         earlier_parts: 0,
+        own_names: instead.map(|setup| setup.names.clone()).unwrap_or_default(),
         variations: instead.is_none().then(Vec::new),
     };
     let mut names = Taken::default();
     let first = read_run(&mut reader, &runs[0], &mut names, instead, own);
+    if let Some(first) = &first {
+        reader.own_names.clone_from(&first.script.setup.names);
+    }
     let mut sequels = Vec::new();
     for run in &runs[1..] {
         if let Some(read) = read_run(&mut reader, run, &mut names, None, own) {
@@ -81,7 +86,8 @@ fn read_run<'t>(
     if let (Some(program), Some((script, _))) = (&run.program, &mut head) {
         reader.note(program.add_to(&mut script.setup));
     }
-    head.map(|(mut script, body)| match instead {
+    let earlier = reader.variations.as_ref().map_or(0, Vec::len);
+    let mut read = head.map(|(mut script, body)| match instead {
         // Drop the cure and the fixes: they apply only to the script's own setup.
         Some(setup) => {
             script.setup = setup.clone();
@@ -95,7 +101,6 @@ fn read_run<'t>(
         }
         None => {
             reader.replays_faults = lines.iter().any(|line| line.peek_text() == "replay");
-            let earlier = reader.variations.as_ref().map_or(0, Vec::len);
             let (mut script, lines) = reader.body(script, body, names);
             if reader.replays_faults {
                 if let Some(cure) = &mut script.task.cure {
@@ -107,7 +112,16 @@ fn read_run<'t>(
             }
             FixableScript { fix_it: lines.read(&script.setup, reader), script }
         }
-    })
+    })?;
+    let is_name = |line: &&Words<'_>| instead.is_none() && line.peek_text() == "name";
+    let named = Vec::from_iter(lines.iter().filter(is_name));
+    if !named.is_empty() || !reader.own_names.is_empty() {
+        let variations = reader.variations.as_mut().map_or(&mut [][..], |all| &mut all[earlier..]);
+        for error in name_lines::apply(&named, &reader.own_names, &mut read, variations) {
+            reader.report(error);
+        }
+    }
+    Some(read)
 }
 
 fn check_size(text: &str) -> Result<(), ScriptError> {
@@ -123,11 +137,11 @@ fn check_size(text: &str) -> Result<(), ScriptError> {
 }
 
 /// Returns the section of a line that begins with the word `first`.
-fn section(first: &str) -> Section {
+pub(super) fn section(first: &str) -> Section {
     match first {
         "title" | "teaser" | "task" => Section::Title,
         "run" => Section::Run,
-        "set" | "seed" | "challenge" | "view" | "replay" => Section::Settings,
+        "set" | "seed" | "name" | "challenge" | "view" | "replay" => Section::Settings,
         "at" | "when" => Section::Rules,
         "expect" => Section::Expectations,
         _ => Section::Moves,
@@ -142,6 +156,8 @@ pub(super) struct Reader {
     pub(super) replays_faults: bool,
     /// The number of lesson parts in the runs before the current one.
     earlier_parts: usize,
+    /// The own names that the current run inherits.
+    own_names: OwnNames,
     /// The variations parsed so far. `None` if the script's setup is replaced, as they may not be valid for the new
     /// one.
     variations: Option<Vec<Variation>>,
@@ -209,7 +225,8 @@ impl Reader {
         script: &mut Script,
     ) {
         let mut given: Vec<(String, u32)> = Vec::new();
-        for line in lines {
+        // Names are read last, as the settings and the cure decide which machines there are.
+        for line in lines.filter(|line| line.peek_text() != "name") {
             if line.peek_text() == "view" {
                 self.note(super::View::read(line.clone()));
                 continue;

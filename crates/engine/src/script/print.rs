@@ -33,6 +33,7 @@ impl fmt::Display for Script {
             writeln!(f)?;
         }
         write_setup(f, &self.setup)?;
+        self.name_lines().iter().try_for_each(|line| writeln!(f, "{line}"))?;
         if let Some(law) = self.task.challenge {
             writeln!(f, "challenge {}", law.name)?;
         }

@@ -1,4 +1,4 @@
-//! `then run commit/saga`: a further run of the same lesson, which inherits nothing from the one before.
+//! `then run commit/saga`: a further run of the same lesson, which inherits only the first run's own names.
 //!
 //! Adding a field to the public [`Script`] would be a breaking change. So [`Script::parse`] checks every run and
 //! returns only the first.

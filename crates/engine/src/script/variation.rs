@@ -14,6 +14,7 @@ use super::vocabulary::unknown;
 use super::words::Words;
 use super::{Name, Script, ScriptError, Vocabulary, parse};
 use crate::catalog::Setup;
+use crate::own_names::OwnNames;
 use crate::replay::interference::{self, Interference};
 use crate::{Instruction, Move, Rule, Timeline, Until};
 
@@ -153,6 +154,11 @@ impl Variation {
             with_lines: Vec::new(),
             replayed: None,
         }
+    }
+
+    pub(super) fn set_names(&mut self, names: &OwnNames) {
+        let replayed = self.replayed.iter_mut().map(|script| &mut script.setup);
+        replayed.chain([&mut self.setup]).for_each(|setup| setup.names.clone_from(names));
     }
 
     /// Parses a line that continues the variation.

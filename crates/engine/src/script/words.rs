@@ -27,6 +27,8 @@ pub(super) struct Line<'t> {
     /// The indented lines that continue this line's text.
     below: Vec<&'t str>,
     translated: Vec<(Lang, String)>,
+    /// The line numbers of each translation.
+    translated_lines: Vec<Range<u32>>,
 }
 
 /// The words of a line, and how many of them were read.
@@ -64,6 +66,7 @@ pub(super) fn statements(text: &str, first_line: u32) -> Vec<Line<'_>> {
         match (line.translates(), statements.last_mut()) {
             (Some(lang), Some(above)) if TEXTS.contains(&above.first()) => {
                 above.translated.push((lang, unwrapped(line.words().tail(), &line.below)));
+                above.translated_lines.push(line.own_lines());
             }
             _ => statements.push(line),
         }
@@ -125,8 +128,19 @@ impl<'t> Line<'t> {
     pub(super) fn of(number: u32, raw: &'t str) -> Option<Line<'t>> {
         let (words, name) =
             named(raw).map_or_else(|| (spelled(raw), None), |(words, name)| (words, Some(name)));
-        let (below, translated) = (Vec::new(), Vec::new());
-        (!words.is_empty()).then_some(Line { number, raw, words, name, below, translated })
+        let (below, translated, translated_lines) = Default::default();
+        let line = Line { number, raw, words, name, below, translated, translated_lines };
+        (!line.words.is_empty()).then_some(line)
+    }
+
+    /// Returns the numbers of this line and of those that continue its text.
+    pub(super) fn own_lines(&self) -> Range<u32> {
+        let below = self.below.iter().rposition(|line| !line.is_empty()).map_or(0, |last| last + 1);
+        self.number..self.number + 1 + below as u32
+    }
+
+    pub(super) fn translated_lines(&self) -> impl Iterator<Item = (Lang, &Range<u32>)> {
+        self.translated.iter().map(|(lang, _)| *lang).zip(&self.translated_lines)
     }
 
     pub(super) fn words(&self) -> Words<'_> {
@@ -164,6 +178,11 @@ impl<'t> Words<'t> {
 
     pub(super) fn name(&self) -> Option<&'t str> {
         self.of.name.as_deref()
+    }
+
+    /// Tells whether the statement is a free text, such as `say`.
+    pub(super) fn is_text(&self) -> bool {
+        TEXTS.contains(&self.of.first())
     }
 
     /// Consumes the next word. At the end of the line, returns an error that asks for `want`.

@@ -1,6 +1,6 @@
 //! The differences between two runs, in sentences.
 
-use super::narrate::{headline_of_calls, spoken_names, step_sentence, without_requests};
+use super::narrate::{headline_of_calls, step_sentence, without_requests};
 use super::report::stamp;
 use super::{Lang, Text, say};
 use crate::explain::compare::{Comparison, Side};
@@ -22,13 +22,12 @@ pub fn first_difference(
 }
 
 fn describe_step(lang: Lang, which: Text, side: Side<'_>, step: Option<u32>) -> String {
-    let names = spoken_names(lang, side.timeline.world());
     let record = step.and_then(|step| Some((step, side.run().record(step as usize)?)));
     let which = which.say(lang);
     let Some((step, record)) = record else {
         return say(lang, "{}: this does not happen.", "{}：没有发生。", &[which]);
     };
-    let sentence = step_sentence(lang, &names, &record);
+    let sentence = step_sentence(lang, side.timeline.world(), &record);
     let time = stamp(side.run().index().time(step as usize));
     say(
         lang,
@@ -47,8 +46,8 @@ pub fn books(
 ) -> [String; 2] {
     [(left, of_left), (right, of_right)].map(|(side, step)| {
         let (run, books) = (side.timeline, side.books(step));
-        without_requests(lang, run, step as usize, &books)
-            .unwrap_or_else(|| headline_of_calls(lang, side.arena(), run.world().calls(), &books))
+        let headline = || headline_of_calls(lang, side.arena(), run.world().calls(), &books);
+        run.renamed(without_requests(lang, run, step as usize, &books).unwrap_or_else(headline))
     })
 }
 

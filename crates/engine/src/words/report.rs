@@ -72,12 +72,11 @@ pub fn transcript(
     timeline: &Timeline,
     range: RangeInclusive<usize>,
 ) -> Vec<(usize, String)> {
-    let names = spoken_names(lang, timeline.world());
     let last = (*range.end()).min(timeline.len());
     let line = |step| {
         let record = timeline.record(step)?;
         let time = stamp(timeline.index().time(step));
-        Some((step, format!("{time}  {}", step_sentence(lang, &names, &record))))
+        Some((step, format!("{time}  {}", step_sentence(lang, timeline.world(), &record))))
     };
     (*range.start()..=last).filter_map(line).collect()
 }
@@ -207,6 +206,7 @@ fn ledger(lang: Lang, timeline: &Timeline) -> Vec<String> {
     accounts
         .map(|account| labelled(lang, account.owner, &account.balance.to_string()))
         .chain(payments)
+        .map(|line| timeline.renamed(line))
         .collect()
 }
 

@@ -108,8 +108,8 @@ pub fn map(lang: Lang, title: &str, run: &Timeline, dials: [&Dial; 2], map: &Map
     let mut kinds: Vec<Kind> = Vec::new();
     let mut kind = |row: usize, column: usize| {
         let of = &map.endings[row][column];
-        let mut kind =
-            Kind { name: ending(lang, run.setup().entry.arena, of), is_good: of.broken.is_empty() };
+        let name = run.renamed(ending(lang, run.setup().entry.arena, of));
+        let mut kind = Kind { name, is_good: of.broken.is_empty() };
         if kind.is_good && map.gaps.contains(&(row, column)) {
             kind = Kind { name: LACKS_A_FAULT.say(lang).into(), is_good: false };
         }

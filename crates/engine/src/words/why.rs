@@ -46,7 +46,6 @@ pub fn nothing_to_say(lang: Lang, law: Option<Law>) -> String {
 }
 
 pub fn account(lang: Lang, timeline: &Timeline, account: &Account) -> Vec<MessageWords> {
-    let names = spoken_names(lang, timeline.world());
     let said = |(nth, link): (usize, &Link)| {
         let record = timeline.record(link.step as usize)?;
         let before = nth.checked_sub(1).and_then(|last| account.links.get(last));
@@ -54,8 +53,8 @@ pub fn account(lang: Lang, timeline: &Timeline, account: &Account) -> Vec<Messag
             step: link.step,
             time: stamp(timeline.index().time(link.step as usize)),
             link: connective(lang, timeline, before, link),
-            sentence: step_sentence(lang, &names, &record),
-            note: note(lang, timeline, account, link),
+            sentence: step_sentence(lang, timeline.world(), &record),
+            note: timeline.renamed(note(lang, timeline, account, link)),
         })
     };
     account.links.iter().enumerate().filter_map(said).collect()

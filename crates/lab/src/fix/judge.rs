@@ -213,6 +213,7 @@ impl FixJudge {
                 false => String::new(),
             }),
         }
+        .renamed(&context.flawed.setup.renaming())
     }
 }
 

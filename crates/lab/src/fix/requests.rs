@@ -151,7 +151,9 @@ impl FixAsk {
 
 /// Writes a script that has only a setup.
 pub fn script_of(setup: &Setup) -> String {
-    Script::new(setup.clone(), Vec::new(), Vec::new()).to_string()
+    // Verdicts and drafts outlast a run, so they are made and stored without its own names.
+    let setup = Setup { names: Default::default(), ..setup.clone() };
+    Script::new(setup, Vec::new(), Vec::new()).to_string()
 }
 
 /// The progress or the result of the work on one fix.

@@ -1,6 +1,7 @@
 //! A verdict as the page shows and stores it: text in both languages, so that the page needs none of the judging code.
 
 use faultline_engine::fix::Grade;
+use faultline_engine::own_names::Renaming;
 use faultline_engine::words::{Lang, Text, fix as words};
 use faultline_lessons::mistakes::MistakeId;
 use serde::{Deserialize, Serialize};
@@ -141,6 +142,17 @@ impl FixVerdict {
         if self.grade == Grade::Remains {
             self.sentence = Translations::default();
         }
+    }
+
+    /// Puts a run's own names into the verdict's texts.
+    #[must_use]
+    pub fn renamed(mut self, renaming: &Renaming) -> FixVerdict {
+        let remains = self.remains.iter_mut().map(|harm| &mut harm.sentence);
+        let all = [&mut self.headline, &mut self.sentence, &mut self.remarks, &mut self.bounds];
+        for text in all.into_iter().chain(remains).flatten() {
+            *text = renaming.apply(std::mem::take(text));
+        }
+        self
     }
 
     /// Returns the verdict in one line, with its condition.

@@ -30,6 +30,7 @@ impl LessonState {
         let answers = before.is_some_and(|it| it.question.is_some()) && !part.text.is_empty();
         let is_busy = answers || !part.exercise.is_empty() || self.asks_about_cure();
         let is_busy = is_busy || self.fix_page() == Some(self.number());
+        let is_busy = is_busy || self.has_chosen_picture();
         part.question.as_ref().is_some_and(|it| is_busy || !it.premise.is_empty())
     }
 
@@ -94,7 +95,8 @@ impl LessonState {
                 choices: self.mixed(page, own().collect()),
             });
         };
-        let names = shown_names(lang, self.judging(page).timeline().world());
+        let run = self.judging(page).timeline();
+        let names = shown_names(lang, run.world());
         let choices = answer.choices.iter().map(|choice| choice_text(lang, &names, choice));
         let text = if question.text.is_empty() {
             let moment = match question.moment.as_ref().map(|it| it.what) {
@@ -103,7 +105,7 @@ impl LessonState {
                 None if self.asks_about_end(page) => AT_THE_END,
                 None => Text::new("When the run stops next", "运行下一次停下时"),
             };
-            answer.asks(lang, &names, moment.say(lang), about)
+            run.renamed(answer.asks(lang, &names, moment.say(lang), about))
         } else {
             question.text.say(lang).to_owned()
         };
@@ -124,7 +126,7 @@ impl LessonState {
         let names = spoken_names(lang, run.world());
         let events = run.index().events_between(*step, *step).iter();
         let happens = events.map(|(_, event)| event_sentence(lang, &names, event)).next_back();
-        match happens {
+        match happens.map(|happens| run.renamed(happens)) {
             Some(happens) => {
                 fill(Text::new("Judged at {}: {}", "以 {}时为准：{}").say(lang), &[&time, &happens])
             }

@@ -90,7 +90,7 @@ impl Effects {
         story.extend(self.missed.as_ref().map(|event| fill(MISSED.say(lang), &[tell(event)])));
         story.extend(self.consequences.iter().map(|(_, event)| tell(event)));
         story.push(fill(RESULT.say(lang), &[result(lang, run)]));
-        story.join(Text::new(" ", "").say(lang))
+        run.renamed(story.join(Text::new(" ", "").say(lang)))
     }
 }
 

@@ -68,10 +68,18 @@ impl LessonState {
         let question = if asks { part.and_then(|part| part.question.as_ref()) } else { None };
         let premise = question.map(|question| &question.premise);
         let chosen = premise.into_iter().chain(part.map(|it| &it.slide)).find(|it| !it.is_empty());
+        let mut paragraphs = part.map_or("", |part| part.text.say(lang)).lines();
         match (chosen, &self.text(lang)[..]) {
             (Some(chosen), _) => chosen.say(lang),
             (None, [teaser]) if self.prologue => teaser,
             (None, [_, .., last]) if asks => last,
+            // The author of an own lesson types the slide, and sees whether it fits.
+            (None, _)
+                if self.lesson.is_own()
+                    && let Some(typed) = paragraphs.next() =>
+            {
+                typed
+            }
             (None, all) => first_sentence(all.first().copied().unwrap_or_default()),
         }
     }
@@ -86,7 +94,7 @@ impl LessonState {
         let events = run.index().events_between(1, run.position());
         let latest = events.last().filter(|(step, _)| *step as usize > left);
         Some(latest.map_or("…".into(), |(_, event)| {
-            event_sentence(lang, &spoken_names(lang, run.world()), event)
+            run.renamed(event_sentence(lang, &spoken_names(lang, run.world()), event))
         }))
     }
 
@@ -165,7 +173,8 @@ pub(crate) fn slide(part: &Part, lang: Lang) -> &str {
     if part.slide.is_empty() { first_sentence(part.text.say(lang)) } else { part.slide.say(lang) }
 }
 
-fn first_sentence(text: &str) -> &str {
+/// Returns a text up to its first full stop, question mark or line break.
+pub fn first_sentence(text: &str) -> &str {
     let ends = text.char_indices().zip(text.chars().skip(1).chain([' ']));
     let end = ends.into_iter().find(|((_, c), next)| match c {
         '。' | '？' | '！' | '\n' => true,

@@ -18,9 +18,10 @@ impl RunFacts<'_> {
         say(self.lang, en, zh, values)
     }
 
-    /// Makes a sentence of a clause.
+    /// Makes a sentence of a clause, with the run's own names.
     pub(super) fn as_sentence(&self, clause: &str) -> String {
         let text = self.say("{}.", "{}。", &[clause.trim_end_matches(['.', '。'])]);
+        let text = self.run.renamed(text);
         text.split_inclusive(". ").map(|sentence| narrate::capitalised(sentence.into())).collect()
     }
 
@@ -180,7 +181,8 @@ impl RunFacts<'_> {
         }
         let (timer, node) = (self.run.record(step)?.fired.clone()?, self.index.node(step)?);
         let who = narrate::subject(self.lang, self.name(node));
-        Some(fill(&timer.fired.say(self.lang).replace("{it}", &who), &[&timer.of]))
+        let clause = timer.fired.say(self.lang).replace("{}", "{0}").replace("{it}", "{1}");
+        Some(fill(&clause, &[&timer.of, &who]))
     }
 
     /// Describes an event. For a bank, adds the worker that sent the request; for a database, adds the new balance.

@@ -27,7 +27,7 @@ impl KeyMoment {
         };
         let mut title = title.unwrap_or(Text::new("holder", "持有者")).say(lang).to_owned();
         title.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
-        title
+        run.renamed(title)
     }
 
     /// Describes the moment briefly enough to be read while the run plays.
@@ -48,7 +48,7 @@ impl KeyMoment {
             _ => None,
         };
         let sentences = deed.into_iter().chain(sequel).map(narrate::capitalised);
-        sentences.collect::<Vec<_>>().join(Text::new(" ", "").say(lang))
+        run.renamed(sentences.collect::<Vec<_>>().join(Text::new(" ", "").say(lang)))
     }
 
     fn breach(&self, run: &Timeline) -> Option<Text> {

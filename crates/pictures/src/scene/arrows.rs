@@ -102,9 +102,9 @@ fn arrow(plan: &Plan<'_>, number: u32, step: usize) -> Option<Arrow> {
         Fate::NobodyThere => NOBODY_THERE.say(plan.lang),
         Fate::AtACut => AT_A_CUT.say(plan.lang),
     };
-    let meaning = arrival.gloss.map(|gloss| gloss.say(plan.lang)).filter(|text| !text.is_empty());
+    let meaning = arrival.gloss.map(|gloss| plan.say(gloss)).filter(|text| !text.is_empty());
     let glossed =
-        meaning.map(|meaning| fill(GLOSSED.say(plan.lang), &[arrival.text.trim_end(), meaning]));
+        meaning.map(|meaning| fill(GLOSSED.say(plan.lang), &[arrival.text.trim_end(), &meaning]));
     let said =
         [plan.name(line.from), plan.name(line.to), glossed.as_ref().unwrap_or(&arrival.text)];
     let end = (plan.track.x(step), from + (to - from) * way);

@@ -155,7 +155,7 @@ pub(super) fn flags(plan: &Plan<'_>, badges: &[KeyBadge]) -> Vec<Flag> {
         }
     }
     for flag in flags.iter_mut().rev() {
-        let breaches: Vec<_> = flag.laws.iter().map(|law| law.breach.say(plan.lang)).collect();
+        let breaches: Vec<_> = flag.laws.iter().map(|law| plan.say(law.breach)).collect();
         let text = breaches.join(" · ");
         flag.label = badges
             .iter()

@@ -207,7 +207,7 @@ fn bar(
     let mut texts = said(plan, holder, says);
     // A claim's shortest text does not show that the claim is wrong, so add a marker.
     if let ClaimStatus::BothWorkOn(task, _) = says {
-        texts.insert(1, fill(BOTH_ON.say(plan.lang), &[task.to_string()]));
+        texts.insert(1, fill(BOTH_ON.say(plan.lang), &[plan.number(task)]));
         texts[2].push('!');
     } else if kind == BarKind::Doubt {
         let short = texts.pop().unwrap_or_default();
@@ -271,10 +271,11 @@ fn said(plan: &Plan<'_>, holder: NodeId, says: ClaimStatus) -> Vec<String> {
         ClaimStatus::Reserved => vec![RESERVED.say(plan.lang).to_owned()],
         ClaimStatus::Undoable => vec![UNDOABLE.say(plan.lang).to_owned()],
         ClaimStatus::WorksOn(task) => {
-            vec![fill(WORKS_ON.say(plan.lang), &[task.to_string()]), format!("#{task}")]
+            let task = plan.number(task);
+            vec![fill(WORKS_ON.say(plan.lang), &[&task]), format!("#{task}")]
         }
         ClaimStatus::BothWorkOn(task, other) => {
-            let task = task.to_string();
+            let task = plan.number(task);
             vec![
                 fill(BOTH_WORK_ON.say(plan.lang), &[task.as_str(), name(other)]),
                 format!("#{task}"),

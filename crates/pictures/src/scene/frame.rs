@@ -158,10 +158,12 @@ impl Frame {
         };
         let longest =
             names.iter().map(|name| labels::width(name, Face::Strong)).fold(56.0, f64::max);
+        // Own names may be longer than any of ours.
+        let more = if timeline.world().own_words().is_some() { 1.3 } else { 1.0 };
         let (gutter, reserve) = match is_narrow {
             _ if is_strip => (0.0, MARGIN),
-            true => (longest.min(92.0).ceil() + 13.0, 40.0),
-            false => (longest.clamp(68.0, 140.0).ceil() + 18.0, RESERVE),
+            true => (longest.min(92.0 * more).ceil() + 13.0, 40.0),
+            false => (longest.clamp(68.0, 140.0 * more).ceil() + 18.0, RESERVE),
         };
         let axis = (top + lane * count + shelf).round();
         let quiet_count = f64::from(quiet_rows.count_ones());

@@ -87,7 +87,7 @@ fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
     let room = if frame.gutter > 0.0 { frame.gutter - frame.indent() } else { f64::MAX };
     Some(Lane {
         node,
-        name: shorten(plan.name(node), Face::Strong, room).unwrap_or_default(),
+        name: name_within(plan, node, room).unwrap_or_default(),
         health,
         state,
         colour: plan.colour(node),
@@ -100,6 +100,16 @@ fn lane(plan: &Plan<'_>, node: NodeId) -> Option<Lane> {
     })
 }
 
+/// Shortens a lane's name to `room`. Own names tend to differ at their ends, which stay: `payment…2d41`.
+fn name_within(plan: &Plan<'_>, node: NodeId, room: f64) -> Option<String> {
+    let name = plan.name(node);
+    let is_cut = plan.world.own_words().is_some() && width(name, Face::Strong) > room;
+    let end = name.char_indices().nth_back(3).filter(|_| is_cut).map_or(name.len(), |(at, _)| at);
+    let (start, end) = name.split_at(end);
+    let left = if is_cut { room - width(end, Face::Strong) } else { room };
+    Some(shorten(start, Face::Strong, left)? + end)
+}
+
 /// Returns a node's role, if the role lasts for the whole run and is not evident from the node's name.
 pub(super) fn lasting_role(run: &Timeline, node: NodeId, lang: Lang) -> Option<String> {
     let (Machine::Coordinator | Machine::Worker | Machine::Database) =
@@ -108,7 +118,10 @@ pub(super) fn lasting_role(run: &Timeline, node: NodeId, lang: Lang) -> Option<S
         return None;
     };
     let role = narrate::phrase(lang, &run.branch().world(0).card(node)?.role?);
-    (!narrate::shown_names(lang, run.world())[node.index()].starts_with(&role)).then_some(role)
+    // `coordinator` stays a role, also where the machine of that name has got another.
+    let (names, renamed) = (narrate::shown_names(lang, run.world()), run.renamed(&role));
+    let role = if names.contains(&renamed) { role } else { renamed };
+    (!names[node.index()].starts_with(&role)).then_some(role)
 }
 
 /// Returns the role to show below a lane's name, if it fits.

@@ -172,11 +172,11 @@ fn mark(plan: &Plan<'_>, step: usize, is_telling: bool, messages: Messages<'_>) 
     };
     // A coordinator's write is the decision itself.
     let decides = node.is_ok_and(|it| plan.machines.get(it.index()) == Some(&Machine::Coordinator));
-    let last = record.events.iter().skip(1).last().map(|it| it.label().say(plan.lang));
+    let last = record.events.iter().skip(1).last().map(|it| plan.say(it.label()));
     let named = message
         .and_then(|number| Some(format!("“{}” {}", plan.short(number as usize)?, said.as_ref()?)));
     let decision = if decides { on_disk.clone() } else { None };
-    let texts = [named, decision, said.clone(), last.map(str::to_owned)];
+    let texts = [named, decision, said.clone(), last];
     let (texts, said) = (texts.into_iter().flatten().collect(), on_disk.or(said));
     let time = super::clock(plan.lang, plan.index.time(step));
     let mut name = fill(STEP_AT.say(plan.lang), &[&step.to_string(), &time]);
@@ -266,8 +266,8 @@ fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
         ),
         Action::Delay(at, by) if at.is_every() => {
             let said = if by.is_zero() { stage::FAST_TO } else { stage::SLOW_TO };
-            let said = fill(said.say(plan.lang), &to(at.to));
-            fault(MarkKind::Link, at.from, said.to_lowercase())
+            let said = fill(&said.say(plan.lang).to_lowercase(), &to(at.to));
+            fault(MarkKind::Link, at.from, said)
         }
         Action::Delay(at, by) => {
             let said = fill(DELAYED.say(plan.lang), &[&duration(by)]);
@@ -290,7 +290,7 @@ pub(super) fn jump_text(jump: Jump) -> String {
 
 /// Joins the labels of a step's events. Returns `None` if there are no events.
 fn events(plan: &Plan<'_>, record: &StepRecord) -> Option<String> {
-    let verbs: Vec<_> = record.events.iter().map(|event| event.label().say(plan.lang)).collect();
+    let verbs: Vec<_> = record.events.iter().map(|event| plan.say(event.label())).collect();
     (!verbs.is_empty()).then(|| verbs.join(" · "))
 }
 

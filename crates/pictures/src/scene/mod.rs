@@ -479,8 +479,8 @@ fn summary(plan: &Plan<'_>, lanes: &[Lane], flights: usize, timers: usize) -> St
     }
     for (law, step) in plan.index.standing_breaks(plan.position) {
         text.push(' ');
-        let breach = plan.timeline.as_it_stands(*law).breach.say(plan.lang);
-        text.push_str(&fill(LAW_BROKEN.say(plan.lang), &[&step.to_string(), breach]));
+        let breach = plan.say(plan.timeline.as_it_stands(*law).breach);
+        text.push_str(&fill(LAW_BROKEN.say(plan.lang), &[step.to_string(), breach]));
     }
     text
 }

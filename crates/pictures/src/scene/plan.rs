@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
-use faultline_engine::words::{Lang, narrate};
+use faultline_engine::own_names::Renaming;
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{Index, MessageLine, Timeline};
 use faultline_kernel::{NodeId, Span};
 use faultline_protocols::card::Machine;
+use faultline_protocols::ledger::PaymentId;
 use faultline_protocols::simulation::{Simulation, StepRecord};
 use faultline_protocols::wording::Phrase;
 
@@ -176,7 +178,17 @@ impl<'a> Plan<'a> {
     }
 
     pub(super) fn phrase(&self, phrase: &Phrase) -> String {
-        narrate::phrase(self.lang, phrase)
+        self.timeline.renamed(narrate::phrase(self.lang, phrase))
+    }
+
+    /// Returns a text of the protocol, with the run's own names.
+    pub(super) fn say(&self, text: Text) -> String {
+        self.timeline.renamed(text.say(self.lang))
+    }
+
+    /// Returns a request's number, or the own name in its place.
+    pub(super) fn number(&self, request: PaymentId) -> String {
+        Renaming::of(&self.world).number(request)
     }
 
     pub(super) fn name(&self, node: NodeId) -> &str {

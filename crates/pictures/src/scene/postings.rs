@@ -70,7 +70,11 @@ fn stretch_cell(
 /// Returns the candidate labels for several postings, longest first: `booked #1, #2 · 1 pending`.
 fn summary(plan: &Plan<'_>, postings: &[Posting]) -> Vec<String> {
     let lang = plan.lang;
-    let booked: Vec<_> = postings.iter().filter(|posting| posting.times > 0).map(short).collect();
+    let booked: Vec<_> = postings
+        .iter()
+        .filter(|posting| posting.times > 0)
+        .map(|posting| short(plan, posting))
+        .collect();
     let pending = fill(SEVERAL_PENDING.say(lang), &[(postings.len() - booked.len()).to_string()]);
     let listed = match booked.len() {
         0 => return vec![pending],
@@ -84,9 +88,9 @@ fn summary(plan: &Plan<'_>, postings: &[Posting]) -> Vec<String> {
 }
 
 /// Formats a posting as `#42` or `#42 ×2`.
-fn short(posting: &Posting) -> String {
+fn short(plan: &Plan<'_>, posting: &Posting) -> String {
     let again = if posting.times > 1 { format!(" ×{}", posting.times) } else { String::new() };
-    format!("#{}{again}", posting.payment)
+    format!("#{}{again}", plan.number(posting.payment))
 }
 
 const COMMITTED: Text = Text::new("{}: committed", "{}：已提交");
@@ -133,11 +137,11 @@ fn cell(plan: &Plan<'_>, lane: NodeId, since: usize, posting: &Posting, (x, w): 
         _ => (BarKind::Doubt, BOOKED_AGAIN.say(plan.lang)),
     };
     let arena = plan.timeline.setup().entry.arena;
-    let payment = request_name(lang, arena, calls, posting.payment);
+    let payment = plan.timeline.renamed(request_name(lang, arena, calls, posting.payment));
     let full = fill(says, &[&payment, &posting.times.to_string()]);
     let (y, h) = plan.frame.posting(lane);
-    let brief = if kind == BarKind::Doubt { short(posting) } else { payment };
-    let texts = vec![full, brief, short(posting)];
+    let brief = if kind == BarKind::Doubt { short(plan, posting) } else { payment };
+    let texts = vec![full, brief, short(plan, posting)];
     Bar {
         payment: Some(posting.payment),
         x,

@@ -241,6 +241,6 @@ fn money(plan: &Plan<'_>, step: usize, old: &[Account], world: &Simulation) -> O
         } else {
             change
         };
-        Some(vec![format!("{owner} {change}"), change])
+        Some(vec![format!("{} {change}", plan.timeline.renamed(owner)), change])
     })
 }

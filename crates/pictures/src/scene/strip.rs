@@ -126,8 +126,8 @@ fn names<'a>(plan: &Plan<'_>, flags: &'a mut [Flag], marks: &'a mut [Mark]) -> V
         });
     }
     for Flag { x, laws, label, .. } in flags {
-        let breaches: Vec<_> = laws.iter().map(|law| law.breach.say(plan.lang)).collect();
-        let texts = [breaches[0].to_owned(), breaches.join(" · ")];
+        let breaches: Vec<_> = laws.iter().map(|law| plan.say(law.breach)).collect();
+        let texts = [breaches[0].clone(), breaches.join(" · ")];
         names.push(Name {
             x: *x,
             priority: Priority::Damage,

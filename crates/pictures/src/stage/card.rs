@@ -1,7 +1,6 @@
 //! Draws a machine's card: head, memory and disk.
 //! A paused card looks frozen; a crashed card is dark except for its disk.
 
-use faultline_engine::words::narrate::phrase;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, stage as words};
 use faultline_kernel::{NodeId, Rate, Span};
@@ -11,6 +10,7 @@ use faultline_protocols::simulation::Health;
 use super::brief::LEAST_ZOOM;
 use super::content::Piece;
 use super::font::SMALL;
+use super::initials::two_lines;
 use super::items::{self, Column};
 use super::layout::{CardAreas, DISK_PADDING, Layout, MEMORY_PADDING};
 use super::pen::{FAULT, Figure, INHERITED, Pen, Shape, WRONG, bold, countdown, plain};
@@ -132,10 +132,10 @@ impl Painter<'_> {
         let (status, is_shown) = self.status(room);
         let is_long = !self.pen.fits(font, name, room + 2.0);
         // A name that is too long takes the status's line, too.
-        if is_long && let Some(hyphen) = name.rfind('-') {
+        if is_long && let Some((start, end)) = two_lines(name) {
             let spoken = self.pen.spoken.len();
-            self.pen.text("s-ink s-name", font, (x, y - 7.5), room, &name[..hyphen]);
-            self.pen.text("s-ink", font, (x, y + 9.0), room, &name[hyphen..]);
+            self.pen.text("s-ink s-name", font, (x, y - 7.5), room, start);
+            self.pen.text("s-ink", font, (x, y + 9.0), room, end);
             self.pen.spoken.truncate(spoken);
             self.pen.say(name);
         } else {
@@ -171,11 +171,17 @@ impl Painter<'_> {
             _ => self.pen.disc("s-patience", (x, y), radius - 3.0),
         }
         // The name's last part is large, as the grid shows only that part: the `A` of `replica-a`.
-        let (kind, initial) = (name.rsplit_once('-').unwrap_or_default().0, items::initial(name));
-        self.pen.text("s-own", plain(12.5).centred(), (x, y - 19.0), head.w - 26.0, kind);
-        self.pen.text("s-own s-name", bold(22.0).centred(), (x, y - 2.0), head.w, &initial);
+        match name.rsplit_once('-').filter(|(kind, last)| kind.len() < 10 && last.len() == 1) {
+            Some((kind, _)) => {
+                let initial = self.survey.initial(node);
+                self.pen.text("s-own", plain(12.5).centred(), (x, y - 19.0), head.w - 26.0, kind);
+                self.pen.text("s-own s-name", bold(22.0).centred(), (x, y - 2.0), head.w, initial);
+            }
+            None => self.name_on_disc(name),
+        }
         self.pen.spoken = vec![name.to_owned()];
-        let [role, status] = [role, status].map(|it| it.as_ref().map(|it| phrase(self.lang, it)));
+        let role = role.as_ref().map(|role| self.survey.role(role));
+        let status = status.as_ref().map(|status| self.survey.said(status));
         // A fault's tag takes the role's place, or else the label of the damage does.
         let has_tag = *health != Health::Up || clock.set_ms != 0 || clock.rate != Rate::TRUE;
         match role {
@@ -202,11 +208,27 @@ impl Painter<'_> {
         self.filled = [memory.y + if has_tag { memory.h + 3.0 } else { 0.0 }; 2];
     }
 
+    /// Writes an own name across a disc, in two lines if need be. It may reach over the rim, which its halo covers.
+    fn name_on_disc(&mut self, name: &str) {
+        let ((x, y), font) = (self.place.head.centre(), bold(13.0).centred());
+        let lines = two_lines(name).filter(|_| font.width(name) > self.place.head.w - 8.0);
+        let (start, end) = lines.unwrap_or(("", name));
+        let room = self.place.card.w;
+        self.pen.text("s-own s-halo", font, (x, y - 15.0), room, start);
+        self.pen.text(
+            "s-own s-name s-halo",
+            font,
+            (x, y - if lines.is_some() { 0.0 } else { 5.0 }),
+            room,
+            end,
+        );
+    }
+
     /// Draws a candidate's vote count above its disc, where the leader's crown will be.
     fn tally(&mut self) {
         let [Piece::Item(Item::Tally(tally))] = &self.state.memory[..] else { return };
         if self.state.health != Health::Down {
-            let text = format!("{} {}", phrase(self.lang, &tally.label), items::count(tally));
+            let text = format!("{} {}", self.survey.said(&tally.label), items::count(tally));
             self.pen.say(&text);
             let spoken = self.pen.spoken.len();
             let text = if self.layout.zoom < LEAST_ZOOM { items::count(tally) } else { text };
@@ -221,8 +243,8 @@ impl Painter<'_> {
     /// Says the node's role and what it does, as far as there is room. Also tells whether any of it fits.
     fn status(&self, room: f64) -> (String, bool) {
         let NodeState { role, status, timer, health, .. } = self.state;
-        let [role, mut status] =
-            [role, status].map(|it| it.as_ref().map(|it| phrase(self.lang, it)));
+        let role = role.as_ref().map(|role| self.survey.role(role));
+        let mut status = status.as_ref().map(|status| self.survey.said(status));
         let role = role.filter(|role| !self.survey.name(self.place.node).starts_with(role));
         if *health == Health::Down {
             status = Some(words::MEMORY_LOST.say(self.lang).to_owned());
@@ -237,7 +259,7 @@ impl Painter<'_> {
             (.., Some((timer, _))) => {
                 let left = countdown(timer.remaining.minus(self.passed));
                 (
-                    format!("{} · {left}", phrase(self.lang, &timer.title)),
+                    format!("{} · {left}", self.survey.said(&timer.title)),
                     fill(words::WAITS.say(self.lang), &[left]),
                 )
             }
@@ -337,7 +359,7 @@ impl Painter<'_> {
             card.x + if self.state.crown.is_some() { card.w.min(224.0) / 8.0 + 12.0 } else { -4.0 };
         let tags = self.moment.past.tags(node, self.state.health);
         for (nth, (icon, text)) in tags.iter().enumerate() {
-            let (text, font) = (&phrase(self.lang, text), self.pen.legible(bold(SMALL)));
+            let (text, font) = (&self.survey.said(text), self.pen.legible(bold(SMALL)));
             let room =
                 (right - left - 22.0 * (tags.len() - nth) as f64 - 2.0).min(font.width(text));
             let is_spelled = !is_round && self.pen.fits(font, text, room);
@@ -358,7 +380,7 @@ impl Painter<'_> {
     fn damage(&mut self) {
         let CardAreas { node, card, memory, disk, is_round, .. } = *self.place;
         let Some((text, colour)) = self.moment.label(node) else { return };
-        let text = phrase(self.lang, text);
+        let text = self.survey.said(text);
         self.pen.colour = colour;
         if colour != WRONG {
             self.pen.say(&text);
@@ -378,7 +400,7 @@ impl Painter<'_> {
             damage::label(&mut self.pen, &text, places, self.layout.size);
         }
         for mark in self.moment.marks(node) {
-            let said = phrase(self.lang, &words::DAMAGE.with([mark.text.clone()]));
+            let said = self.survey.said(&words::DAMAGE.with([mark.text.clone()]));
             if !self.pen.spoken.contains(&said) {
                 self.pen.say(&said);
             }

@@ -190,7 +190,7 @@ impl GridDrawing {
                 plain(12.5).centred(),
                 above,
                 FACT + 2.0 * PADDING,
-                &phrase(lang, label),
+                &survey.said(label),
             );
         }
         pen.spoken.truncate(spoken);
@@ -300,10 +300,11 @@ impl Column<'_> {
 
     /// Draws a fact's value. A machine's name is drawn as its initial.
     fn fact(&mut self, (label, value, is_unsynced): &(Phrase, Phrase, bool), place: Rect) {
+        let machine = self.survey.cast.named(&phrase(self.survey.lang, value));
         let (label, value) = (self.said(label), self.said(value));
         self.pen.say(&label);
         self.pen.colour = GREY;
-        match self.survey.cast.named(&value) {
+        match machine {
             Some(node) => self.initial(node, place.centre(), false),
             None => self.pen.text("s-ink", bold(13.5).centred(), place.centre(), place.w, &value),
         }

@@ -1,6 +1,5 @@
 //! Draws the pieces of a memory or a disk, one below the other. `StageNeeds` measures the pieces by drawing them.
 
-use faultline_engine::words::narrate::phrase;
 use faultline_engine::words::stage as words;
 use faultline_kernel::{NodeId, Span};
 use faultline_protocols::card::{Item, Slip, Stamp, Tally};
@@ -45,16 +44,6 @@ pub(super) struct Column<'a> {
     pub(super) is_below_head: bool,
     /// Whether a button takes the place of a statement that is ready to run.
     pub(super) has_button: bool,
-}
-
-/// Returns the letter that distinguishes a node from others of its kind: `replica-b` is B.
-pub fn initial(name: &str) -> String {
-    name.rsplit('-')
-        .next()
-        .and_then(|last| last.chars().next())
-        .unwrap_or('?')
-        .to_ascii_uppercase()
-        .into()
 }
 
 /// Formats the number of yes votes out of all voters.
@@ -124,7 +113,8 @@ impl<'a> Column<'a> {
                 self.pen.colour = if is_wrong { WRONG } else { INHERITED };
                 self.bubble(*icon, text, remark.as_ref())
             }
-            Piece::Task(task, but) => self.task(&words::TASK.with([task.into()]), but.as_ref()),
+            Piece::Task(task, but) => self
+                .task(&words::TASK.with([self.survey.renaming.number(*task).into()]), but.as_ref()),
             Piece::Copy(amount, but) => self.copy(*amount, but.as_ref()),
             Piece::Vacant(text) => {
                 let h = if self.is_brief { LINE } else { 32.0 };
@@ -197,7 +187,7 @@ impl<'a> Column<'a> {
     }
 
     pub(super) fn said(&self, text: &Phrase) -> String {
-        phrase(self.survey.lang, text)
+        self.survey.said(text)
     }
 
     pub(super) fn area(&self, h: f64) -> Rect {
@@ -255,13 +245,13 @@ impl<'a> Column<'a> {
         y - self.y + LINE / 2.0 - NEXT_LINE
     }
 
-    /// Draws a node as a small disc with its [`initial`].
+    /// Draws a node as a small disc with its initial.
     pub(super) fn initial(&mut self, node: NodeId, centre: Point, is_filled: bool) {
         let name = self.survey.name(node);
         let before = std::mem::replace(&mut self.pen.colour, self.survey.colour(node));
         let (ground, ink) = if is_filled { ("s-own", "s-on") } else { ("s-outlined", "s-own") };
         self.pen.disc(ground, centre, 8.0);
-        self.pen.text(ink, bold(SMALL).centred(), centre, 14.0, &initial(name));
+        self.pen.text(ink, bold(SMALL).centred(), centre, 14.0, self.survey.initial(node));
         self.pen.spoken.pop();
         self.pen.say(name);
         self.pen.colour = before;
@@ -270,7 +260,8 @@ impl<'a> Column<'a> {
     /// Draws a yes vote. A tick replaces an initial that could be read as the vote, such as the N of `bank-north`.
     fn yes(&mut self, voter: NodeId, centre: Point) {
         let name = self.survey.name(voter);
-        if name.rsplit('-').next().is_some_and(|last| last.len() == 1) {
+        let ours = &self.survey.cast.names[voter.index()];
+        if ours.rsplit('-').next().is_some_and(|last| last.len() == 1) {
             return self.initial(voter, centre, true);
         }
         let before = std::mem::replace(&mut self.pen.colour, self.survey.colour(voter));

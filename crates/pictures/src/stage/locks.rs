@@ -5,6 +5,7 @@ use faultline_protocols::card::{LockRecord, LockState, RecordKind};
 use faultline_protocols::wording::Phrase;
 
 use super::Icon;
+use super::initials::two_lines;
 use super::items::{Column, GAP, LINE};
 use super::pen::{Point, bold, countdown, plain};
 use crate::scene::GREY;
@@ -150,13 +151,18 @@ impl Column<'_> {
             left.into_iter().chain(lock.note.iter().map(|it| self.said(it))).collect();
         let (x, room) = (self.x + 73.0, self.w - 73.0);
         let mut y = self.y + 32.0 - 9.5 * remarks.len() as f64;
-        self.pen.text(
-            "s-own",
-            lock.holder.map_or(plain(16.0), |_| bold(16.0)),
-            (x, y),
-            room,
-            holder,
-        );
+        let font = lock.holder.map_or(plain(16.0), |_| bold(16.0));
+        match two_lines(holder).filter(|_| !self.pen.fits(font, holder, room)) {
+            Some((start, end)) => {
+                let spoken = self.pen.spoken.len();
+                self.pen.text("s-own", bold(14.0), (x, y - 7.0), room, start);
+                y += 7.0;
+                self.pen.text("s-own", bold(14.0), (x, y), room, end);
+                self.pen.spoken.truncate(spoken);
+                self.pen.say(holder);
+            }
+            None => self.pen.text("s-own", font, (x, y), room, holder),
+        }
         for remark in remarks {
             y += 19.0;
             self.pen.text("s-own", plain(14.5), (x, y), room, &remark);

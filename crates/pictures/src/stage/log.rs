@@ -51,6 +51,9 @@ impl Column<'_> {
         let (term, ink) = (cell.term.map_or(0, |(_, term)| term), self.cell_ground(cell, place));
         let (text, font) =
             (self.said(&cell.text), if cell.is_payment { bold(13.5) } else { plain(13.5) });
+        // A request's own name tells more than its noun.
+        let is_cut = !self.survey.renaming.is_empty() && !font.fits(&text, place.w - 4.0);
+        let text = text.split_once(' ').filter(|_| is_cut).map_or(&*text, |(_, name)| name);
         let head = match cell.term {
             Some(_) if place.h <= LINE && place.w < 130.0 => term.to_string(),
             Some((word, _)) if is_numbered => {
@@ -68,11 +71,11 @@ impl Column<'_> {
                 w - 4.0,
                 &head,
             );
-            self.pen.text(ink, font.centred(), (x + w / 2.0, y + h / 2.0 + 7.5), w - 4.0, &text);
+            self.pen.text(ink, font.centred(), (x + w / 2.0, y + h / 2.0 + 7.5), w - 4.0, text);
         } else {
             let used = plain(12.5).width(&head) + 10.0;
             self.pen.text(ink, plain(12.5), (x + 5.0, y + h / 2.0), used, &head);
-            self.pen.text(ink, font, (x + used, y + h / 2.0), w - used - 3.0, &text);
+            self.pen.text(ink, font, (x + used, y + h / 2.0), w - used - 3.0, text);
         }
         if cell.is_committed {
             self.pen.say(words::COMMITTED.say(self.survey.lang));

@@ -3,7 +3,6 @@
 //! An envelope's position depends on its state, not on time: no scale fits both a millisecond and a minute on one wire.
 
 use faultline_engine::Timeline;
-use faultline_engine::words::narrate::phrase;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, stage as words};
 use faultline_kernel::{Fate, InFlight, Span};
@@ -84,7 +83,7 @@ pub(super) fn envelopes(run: &Timeline, survey: &StageNeeds, has_damage: bool) -
         let sent = run.index().messages().get(number as usize);
         let is_solid = survey.colour(at.from) != GREY;
         let colour = survey.colour(if is_solid { at.from } else { at.to });
-        let (short, remaining) = (phrase(survey.lang, short), Span::ZERO);
+        let (short, remaining) = (survey.said(short), Span::ZERO);
         Envelope {
             number,
             at,

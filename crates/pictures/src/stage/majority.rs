@@ -2,7 +2,6 @@
 
 use faultline_engine::Timeline;
 use faultline_engine::words::Text;
-use faultline_engine::words::narrate::phrase;
 use faultline_kernel::NodeId;
 use faultline_protocols::card::{Backing, Card, Machine};
 use faultline_protocols::descriptor::Formation;
@@ -95,7 +94,7 @@ impl Majority {
     ) -> Majority {
         // Sort the winner last, since the label goes next to the last member that has room.
         faultline_kernel::sorted::sort_by_key(&mut members, |member| *member == winner);
-        Majority { members, label: phrase(survey.lang, label), colour: survey.colour(winner) }
+        Majority { members, label: survey.said(label), colour: survey.colour(winner) }
     }
 }
 

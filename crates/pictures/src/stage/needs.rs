@@ -3,6 +3,7 @@
 //! The measured sizes never shrink, so cards keep their positions while a run plays or rewinds.
 //! Only a new fault, or a run beyond [`MOST_STEPS`], can make a card grow.
 
+use faultline_engine::own_names::Renaming;
 use faultline_engine::words::{Lang, narrate};
 use faultline_engine::{By, Index, Timeline, Until};
 use faultline_kernel::{Action, NodeId, Span};
@@ -15,6 +16,7 @@ use faultline_protocols::wording::Phrase;
 
 use super::content::{self, Piece};
 use super::grid::Row;
+use super::initials::initials;
 use super::items::Column;
 use super::layout::{DISK_PADDING, MEMORY_PADDING};
 use super::log::MOST_CELLS;
@@ -128,6 +130,9 @@ pub struct StageNeeds {
     pub lang: Lang,
     /// The names on the cards.
     pub names: Vec<String>,
+    /// The letters on the machines' small discs.
+    initials: Vec<String>,
+    pub(super) renaming: Renaming,
     pub cast: Cast,
     pub(super) colours: Vec<&'static str>,
     pub(super) scales: Vec<Scales>,
@@ -161,6 +166,8 @@ impl StageNeeds {
         }
         StageNeeds {
             lang,
+            initials: initials(&names, &world.names(), &world.machines()),
+            renaming: Renaming::of(world),
             shows_sql: false,
             cast: Cast {
                 machines: world.machines(),
@@ -368,6 +375,21 @@ impl StageNeeds {
 
     pub fn name(&self, node: NodeId) -> &str {
         self.names.get(node.index()).map_or("?", String::as_str)
+    }
+
+    pub(super) fn initial(&self, node: NodeId) -> &str {
+        self.initials.get(node.index()).map_or("?", String::as_str)
+    }
+
+    /// Renders a phrase in the stage's language, with the run's own names.
+    pub(super) fn said(&self, text: &Phrase) -> String {
+        self.renaming.apply(narrate::phrase(self.lang, text))
+    }
+
+    /// Renders a role. `coordinator` stays, also where a machine of that name has got another.
+    pub(super) fn role(&self, role: &Phrase) -> String {
+        let said = self.said(role);
+        if self.names.contains(&said) { narrate::phrase(self.lang, role) } else { said }
     }
 
     pub(super) fn colour(&self, node: NodeId) -> &'static str {

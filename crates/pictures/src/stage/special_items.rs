@@ -9,7 +9,7 @@ use faultline_protocols::wording::Phrase;
 
 use super::Icon;
 use super::font::SMALL;
-use super::items::{Column, GAP, LINE, initial};
+use super::items::{Column, GAP, LINE};
 use super::pen::{FAULT, Figure, INHERITED, Point, around, bold, coordinates, plain};
 use crate::scene::GREY;
 use crate::scene::labels::Rect;
@@ -152,20 +152,22 @@ impl Column<'_> {
                 |(x, y): &Point| discs.iter().all(|disc| (disc.0 - x).hypot(disc.1 - y) > 13.0);
             let (x, y) = Some(at(key.place, 0.0)).filter(is_free).unwrap_or(at(key.place, -14.0));
             discs.push((x, y));
-            let node = &ring.nodes[usize::from(key.node)];
+            let node = self.survey.cast.named(&ring.nodes[usize::from(key.node)]);
+            let name = self.survey.renaming.apply(key.name.clone());
             self.pen.colour = SHARDS[usize::from(key.node) % SHARDS.len()];
-            let w = plain(SMALL).width(&key.name).min(self.w / 2.0 - (x - centre.0).abs() - 5.0);
+            let w = plain(SMALL).width(&name).min(self.w / 2.0 - (x - centre.0).abs() - 5.0);
             let room = around((x + (w / 2.0 + 10.0).copysign(x - centre.0), y), w, 11.0);
-            if self.pen.fits(plain(SMALL), &key.name, w)
+            if self.pen.fits(plain(SMALL), &name, w)
                 && names.iter().all(|other| !other.overlaps(&room))
             {
-                self.pen.text("s-ink", plain(SMALL).centred(), room.centre(), w, &key.name);
+                self.pen.text("s-ink", plain(SMALL).centred(), room.centre(), w, &name);
                 names.push(room);
             } else {
-                self.pen.say(&key.name);
+                self.pen.say(&name);
             }
             self.pen.disc("s-own", (x, y), 8.0);
-            self.pen.text("s-on", bold(SMALL).centred(), (x, y), 14.0, &initial(node));
+            let initial = node.map_or("?", |node| self.survey.initial(node));
+            self.pen.text("s-on", bold(SMALL).centred(), (x, y), 14.0, initial);
         }
         2.0 * radius + 16.0
     }

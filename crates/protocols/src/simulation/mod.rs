@@ -1,6 +1,9 @@
 //! A readable view of a world and its steps, used by the timeline, the scripts and the page.
 
+mod own_words;
 mod step_record;
+
+use std::sync::Arc;
 
 use faultline_kernel::text::Text;
 use faultline_kernel::{
@@ -15,6 +18,7 @@ use crate::gateway::Submit;
 use crate::ledger::{Books, Law, PaymentId, Score, Verdict};
 use crate::wording::{MessageWords, Phrase, Timed, Worded};
 use crate::{Glance, Role};
+pub use own_words::{OwnWords, Replacement};
 pub use step_record::{Arrival, Change, Event, Sent, StepRecord, Unsent};
 use step_record::{differences, record};
 
@@ -88,13 +92,22 @@ pub struct CommandView {
 }
 
 /// A wrapper around a world that describes its state and its steps as text.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Simulation(World);
+#[derive(Clone, Debug)]
+pub struct Simulation(World, Option<Arc<OwnWords>>);
+
+/// Own names are a view, so they do not count.
+impl PartialEq for Simulation {
+    fn eq(&self, other: &Simulation) -> bool {
+        self.0 == other.0
+    }
+}
+
+impl Eq for Simulation {}
 
 impl Simulation {
     /// Starts the nodes of `system`. A protocol calls its arena's `open` instead.
     pub fn new(system: System) -> Simulation {
-        Simulation(World::new(system))
+        Simulation(World::new(system), None)
     }
 
     /// Returns a new simulation of the same system, in its initial state, that uses the terms of `dialect`.
@@ -112,6 +125,16 @@ impl Simulation {
     /// Returns the words in which the protocol differs from its arena.
     pub fn dialect(&self) -> &'static Dialect {
         self.0.protocol().dialect
+    }
+
+    /// Returns the user's own names for this world, if there are any.
+    pub fn own_words(&self) -> Option<&Arc<OwnWords>> {
+        self.1.as_ref()
+    }
+
+    /// Replaces the user's own names. The state and its fingerprint stay the same.
+    pub fn set_own_words(&mut self, words: Option<Arc<OwnWords>>) {
+        self.1 = words;
     }
 
     /// Returns `law` with texts that describe how it is broken in the current world.

@@ -56,11 +56,7 @@ pub(super) fn difference(lang: Lang, runs: [&Timeline; 2], steps: [Option<usize>
         let (run, step) = (runs[side], steps[side]?);
         Some(match KeyMoment::at(run, step) {
             Some(moment) => moment.sentence(run, lang),
-            None => narrate::step_sentence(
-                lang,
-                &narrate::spoken_names(lang, run.world()),
-                &*run.record(step)?,
-            ),
+            None => narrate::step_sentence(lang, run.world(), &*run.record(step)?),
         })
     };
     let sides = [0, 1].map(|side| tell(side).unwrap_or_else(|| NOTHING_MORE.say(lang).into()));

@@ -29,7 +29,8 @@ pub(super) fn spot_name(lang: Lang, run: &Timeline, spot: Spot) -> String {
         SpotTarget::Sending(sends) => within_step(lang, run, spot.after + 1, sends),
         SpotTarget::Message(_) => None,
     };
-    name.unwrap_or_else(|| say(lang, "after step {}", "第 {} 步之后", &[&spot.after.to_string()]))
+    let after_step = || say(lang, "after step {}", "第 {} 步之后", &[&spot.after.to_string()]);
+    name.map_or_else(after_step, |name| run.renamed(name))
 }
 
 /// Names the time from the last vote to the decision, if no message is sent in between.

@@ -2,6 +2,7 @@
 
 use faultline_engine::catalog::Entry;
 use faultline_engine::explain::cures;
+use faultline_engine::own_names::OwnNames;
 use faultline_engine::replay::interference::{self, Interference};
 use faultline_engine::replay::{self};
 use faultline_engine::run::turns;
@@ -51,6 +52,8 @@ pub enum FreePlayMessage {
     /// Rerun with the same faults and another seed.
     Seed(Seed),
     NextSeed,
+    /// Show the run with these own names.
+    Rename(OwnNames),
     /// Replay the run to its result, with these faults instead of its own.
     Replay(Vec<Interference>),
     /// Restart with a cluster of this size.
@@ -92,6 +95,7 @@ impl Player {
             }
             FreePlayMessage::Seed(seed) => self.reseed(cx, |_| seed),
             FreePlayMessage::NextSeed => self.reseed(cx, Seed::next),
+            FreePlayMessage::Rename(names) => self.rename(cx, &names),
             FreePlayMessage::Replay(faults) => self.replay_with(cx, &faults),
             FreePlayMessage::Resize(members) => self.resize(cx, members),
             FreePlayMessage::ToggleStream => self.toggle_stream(cx),
@@ -411,7 +415,9 @@ fn is_unchanged_since(run: &Timeline, opening: &Timeline) -> bool {
     let list = |run: &Timeline| {
         interference::list(run, run.len()).into_iter().map(|it| it.instructions).collect::<Vec<_>>()
     };
-    run.branches().len() == 1 && run.setup() == opening.setup() && list(run) == list(opening)
+    run.branches().len() == 1
+        && (run.setup(), &run.setup().names) == (opening.setup(), &opening.setup().names)
+        && list(run) == list(opening)
 }
 
 pub(crate) fn begin_in_playground(cx: &mut PageCx, opening: Timeline, guide: Guide) {

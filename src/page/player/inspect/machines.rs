@@ -1,5 +1,6 @@
 //! All machines, side by side: one table of memory, disk and timers, with a column for each machine.
 
+use faultline_engine::own_names::Renaming;
 use faultline_engine::words::stage::CRASHED;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate};
@@ -35,7 +36,7 @@ pub(super) fn side_by_side(run: &Timeline, lang: Lang, shelf: &Shelf, is_playing
     let world = run.world();
     let (names, colours, kinds) =
         (narrate::shown_names(lang, world), palette(world), world.machines());
-    let (last, script_names) = (LastChange::of(run, None), world.names());
+    let last = LastChange::of(run, None);
     // Customers and observers come last, since not all columns may be in sight.
     let nodes = [false, true].into_iter().flat_map(|is_outside| {
         let kinds = &kinds;
@@ -46,13 +47,16 @@ pub(super) fn side_by_side(run: &Timeline, lang: Lang, shelf: &Shelf, is_playing
     for (node, view) in nodes.filter_map(|node| Some((node, world.node(node)?))) {
         let (name, rows) = (&names[node.index()], MachineRows::of(run, node, &view, &last));
         let is_down = (view.health == Health::Down).then_some("down");
-        heads.push(head(lang, name, colours[node.index()], &view));
-        memories.push(html! { <td class={is_down}><Rows lines={rows.memory} /></td> });
-        disks.push(html! { <td><Rows lines={rows.disk} /></td> });
-        timer_lists
-            .push(html! { <td class={is_down}>{ timers(lang, node, name, &view.timers) }</td> });
+        heads.push(head(lang, run, name, colours[node.index()], &view));
+        memories.push(html! { <td class={is_down}><Rows lines={rows.memory} renaming={Renaming::of(run.world())} /></td> });
+        disks.push(
+            html! { <td><Rows lines={rows.disk} renaming={Renaming::of(run.world())} /></td> },
+        );
+        timer_lists.push(
+            html! { <td class={is_down}>{ timers(lang, run, node, name, &view.timers) }</td> },
+        );
         has_rings |= !view.glance.rings.is_empty();
-        rings.push(html! { <td>{ ring::pictures(lang, &view.glance.rings, &script_names) }</td> });
+        rings.push(html! { <td>{ ring::pictures(lang, &view.glance.rings, run) }</td> });
     }
     // A customer's change must not push the servers out of sight.
     let is_inside = last.node.is_some_and(|node| !kinds[node.index()].is_outside());
@@ -89,9 +93,9 @@ pub(crate) fn memory_and_disk(run: &Timeline, node: NodeId, lang: Lang) -> Html 
     html! {
         <>
             <h3>{ title(lang, MEMORY) }</h3>
-            <div class="memory"><Rows lines={rows.memory} /></div>
+            <div class="memory"><Rows lines={rows.memory} renaming={Renaming::of(run.world())} /></div>
             <h3>{ title(lang, DISK) }</h3>
-            <div class="disk"><Rows lines={rows.disk} /></div>
+            <div class="disk"><Rows lines={rows.disk} renaming={Renaming::of(run.world())} /></div>
         </>
     }
 }
@@ -100,7 +104,7 @@ fn title(lang: Lang, [title, gloss]: [Text; 2]) -> Html {
     html! { <>{ title.say(lang) }{ " " }<small>{ gloss.say(lang) }</small></> }
 }
 
-fn head(lang: Lang, name: &str, colour: &'static str, view: &NodeView) -> Html {
+fn head(lang: Lang, run: &Timeline, name: &str, colour: &'static str, view: &NodeView) -> Html {
     let fault = match view.health {
         Health::Up => None,
         Health::Paused => Some(("health paused", PAUSED)),
@@ -110,7 +114,7 @@ fn head(lang: Lang, name: &str, colour: &'static str, view: &NodeView) -> Html {
         <th scope="col">
             <span class={classes!("who", colour)}>{ name }</span>{ " " }
             if let Some((class, text)) = fault { <span {class}>{ text.say(lang) }</span>{ " " } }
-            if let Some(badge) = &view.glance.badge { <small>{ narrate::phrase(lang, badge) }</small>{ " " } }
+            if let Some(badge) = &view.glance.badge { <small>{ run.renamed(narrate::phrase(lang, badge)) }</small>{ " " } }
             if view.rate != Rate::TRUE {
                 <span class="health paused">{ fill(CLOCK_RATE.say(lang), &[decimal(view.rate.as_permille().into(), 3)]) }</span>
             }
@@ -118,14 +122,14 @@ fn head(lang: Lang, name: &str, colour: &'static str, view: &NodeView) -> Html {
     }
 }
 
-fn timers(lang: Lang, node: NodeId, name: &str, timers: &[TimerView]) -> Html {
+fn timers(lang: Lang, run: &Timeline, node: NodeId, name: &str, timers: &[TimerView]) -> Html {
     if timers.is_empty() {
         return html! { <p class="gloss">{ NO_TIMERS.say(lang) }</p> };
     }
     let timer = |timer: &TimerView| {
         let instruction = Instruction::Fire { node, timer: timer.name.clone() };
         let fire = on_click(PlayerMessage::Give(vec![instruction], None));
-        let title = narrate::phrase(lang, &timer.title);
+        let title = run.renamed(narrate::phrase(lang, &timer.title));
         let label = labelled(lang, FIRE_NOW.say(lang), &format!("{name}, {title}"));
         html! {
             <li>

@@ -1,5 +1,6 @@
 //! Draws keys on a hash ring and, for comparison, the same keys placed by modulo hashing.
 
+use faultline_engine::Timeline;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_pictures::scene::colours;
@@ -15,11 +16,11 @@ const DOT: Text = Text::new(
     "带圆点的键会搬家：在当前节点和圆点颜色所示的节点之间。",
 );
 
-/// Draws the rings. The machine's rows give the same placement as text. `lanes` are the names of all nodes.
-pub(crate) fn pictures(lang: Lang, rings: &[HashRing], lanes: &[String]) -> Html {
+/// Draws the rings. The machine's rows give the same placement as text.
+pub(crate) fn pictures(lang: Lang, rings: &[HashRing], run: &Timeline) -> Html {
     html! {
         <>
-            { for rings.iter().map(|ring| picture(lang, ring, lanes)) }
+            { for rings.iter().map(|ring| picture(lang, ring, run)) }
             if !rings.is_empty() {
                 <p class="gloss">{ DOT.say(lang) }</p>
             }
@@ -28,7 +29,8 @@ pub(crate) fn pictures(lang: Lang, rings: &[HashRing], lanes: &[String]) -> Html
 }
 
 /// Draws one ring, with position 0 at the top.
-fn picture(lang: Lang, ring: &HashRing, lanes: &[String]) -> Html {
+fn picture(lang: Lang, ring: &HashRing, run: &Timeline) -> Html {
+    let lanes = run.world().names();
     let colours = |node: u8| {
         let lane = lanes.iter().position(|lane| *lane == ring.nodes[usize::from(node)]);
         colours(lane.unwrap_or_default())
@@ -46,13 +48,13 @@ fn picture(lang: Lang, ring: &HashRing, lanes: &[String]) -> Html {
                     <circle r="56" transform="rotate(-90)" fill="none" stroke="var(--own)" stroke-width="14"
                         pathLength={u32::MAX.to_string()} stroke-dasharray={dashes} />
                 }
-                <text y={y.to_string()} dy="0.3em" font-size="11" text-anchor="middle" fill="var(--own)">{ name }</text>
+                <text y={y.to_string()} dy="0.3em" font-size="11" text-anchor="middle" fill="var(--own)">{ run.renamed(name) }</text>
             </g>
         }
     };
     let moving = ring.keys.iter().filter(|key| key.node != key.otherwise).count();
     let [moving, all] = [moving, ring.keys.len()].map(|count| count.to_string());
-    let last = ring.nodes.last().cloned().unwrap_or_default();
+    let last = run.renamed(ring.nodes.last().cloned().unwrap_or_default());
     html! {
         <>
             <h3>{ ring.title.say(lang) }</h3>

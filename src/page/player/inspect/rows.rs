@@ -1,11 +1,12 @@
 //! The rows of one machine's memory and disk, with the last change and unsynced writes marked.
 
 use faultline_engine::Timeline;
+use faultline_engine::own_names::Renaming;
 use faultline_engine::words::stage::{EMPTY, MORE_ITEMS, UNSYNCED};
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::NodeId;
-use faultline_pictures::stage::initial;
+use faultline_pictures::stage::initials;
 use faultline_protocols::Row;
 use faultline_protocols::card::Follower;
 use faultline_protocols::simulation::{Change, NodeView, Simulation};
@@ -57,8 +58,8 @@ pub(super) struct Line {
 
 #[derive(Clone, PartialEq)]
 struct Value {
-    /// The name of the follower that the value is about, in a row with a value for each follower.
-    about: Option<String>,
+    /// The name and the initial of the follower that the value is about, in a row with a value for each follower.
+    about: Option<[String; 2]>,
     /// The value, or `None` if the last change has removed it.
     now: Option<Phrase>,
     /// The value that the last change has replaced, if any.
@@ -107,13 +108,14 @@ fn follower_lines(run: &Timeline, node: NodeId, last: &LastChange) -> Vec<Line> 
     let now = followers(run.world());
     let Some(first) = now.first() else { return Vec::new() };
     let before = last.step.map_or(now.clone(), |step| followers(&run.branch().world(step - 1)));
-    let names = run.world().names();
+    let names = narrate::shown_names(Lang::En, run.world());
+    let initials = initials(&names, &run.world().names(), &run.world().machines());
     let line = |index: fn(&Follower) -> (&'static str, u32)| {
         let value = |follower: &Follower| {
             let old = before.iter().find(|old| old.node == follower.node).map(|old| index(old).1);
             let new = index(follower).1;
             Value {
-                about: Some(names[follower.node.index()].clone()),
+                about: Some([&names, &initials].map(|all| all[follower.node.index()].clone())),
                 now: Some(new.into()),
                 before: old.filter(|old| *old != new).map(Phrase::from),
                 is_changed: old != Some(new),
@@ -139,11 +141,12 @@ fn folded(lines: &[Line]) -> Vec<bool> {
 #[derive(Properties, PartialEq)]
 pub(super) struct RowsProps {
     pub(super) lines: Vec<Line>,
+    pub(super) renaming: Renaming,
 }
 
 /// Draws a list of rows. A long one, such as a log, has a button in place of its middle.
 #[component]
-pub(super) fn Rows(RowsProps { lines }: &RowsProps) -> Html {
+pub(super) fn Rows(RowsProps { lines, renaming }: &RowsProps) -> Html {
     let (lang, is_whole) = (use_lang(), use_state(|| false));
     if lines.is_empty() {
         return html! { <p class="gloss">{ EMPTY.say(lang) }</p> };
@@ -152,7 +155,7 @@ pub(super) fn Rows(RowsProps { lines }: &RowsProps) -> Html {
     let cut = is_out.iter().position(|is_out| *is_out).unwrap_or(lines.len());
     let list = |range: std::ops::Range<usize>| {
         let shown = range.filter(|nth| *is_whole || !is_out[*nth]);
-        html! { <dl class="rows">{ for shown.map(|nth| row(lang, &lines[nth])) }</dl> }
+        html! { <dl class="rows">{ for shown.map(|nth| row(lang, &lines[nth], renaming)) }</dl> }
     };
     let count = is_out.iter().filter(|is_out| **is_out).count().to_string();
     let label =
@@ -172,20 +175,21 @@ pub(super) fn Rows(RowsProps { lines }: &RowsProps) -> Html {
     }
 }
 
-fn row(lang: Lang, line: &Line) -> Html {
+fn row(lang: Lang, line: &Line, renaming: &Renaming) -> Html {
+    let said = |phrase: &Phrase| renaming.apply(narrate::phrase(lang, phrase));
     let value = |Value { about, now, before, .. }: &Value| {
         html! {
             <dd>
-                if let Some(name) = about { <abbr title={name.clone()}>{ initial(name) }</abbr>{ " " } }
-                if let Some(before) = before { <del>{ narrate::phrase(lang, before) }</del>{ " → " } }
-                { now.as_ref().map_or_else(|| GONE.say(lang).to_owned(), |now| narrate::phrase(lang, now)) }
+                if let Some([name, initial]) = about { <abbr title={name.clone()}>{ initial }</abbr>{ " " } }
+                if let Some(before) = before { <del>{ said(before) }</del>{ " → " } }
+                { now.as_ref().map_or_else(|| GONE.say(lang).to_owned(), said) }
                 if line.is_unsynced { { " " }<small class="unsynced">{ UNSYNCED.say(lang) }</small> }
             </dd>
         }
     };
     html! {
         <div class={line.is_changed().then_some("changed")}>
-            <dt>{ narrate::phrase(lang, &line.label) }</dt>
+            <dt>{ said(&line.label) }</dt>
             { for line.values.iter().map(value) }
         </div>
     }

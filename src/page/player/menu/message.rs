@@ -90,10 +90,9 @@ impl FaultMenu<'_> {
         if scripts::are_loaded()
             && let Some(purpose) = purposes::of(&run, message.line)
         {
-            return Some(purpose.say(self.lang).into());
+            return Some(run.renamed(purpose.say(self.lang)));
         }
-        let names = narrate::spoken_names(self.lang, run.world());
-        Some(narrate::send_sentence(self.lang, &names, &run.sent(message.line)?))
+        Some(narrate::send_sentence(self.lang, &run, &run.sent(message.line)?))
     }
 
     /// Says what happens if a message is lost, unless it is lost already or the user is to find that out.
@@ -172,7 +171,7 @@ pub(super) fn MessageMenu(props: &MenuViewProps) -> Html {
     };
     let names = narrate::shown_names(lang, run.world());
     let [from, to] = [message.at.from, message.at.to].map(|node| names[node.index()].as_str());
-    let label = narrate::phrase(lang, &message.label);
+    let label = run.renamed(narrate::phrase(lang, &message.label));
     let title = fill(MESSAGE.say(lang), &[from, to, label.as_str()]);
     let is_spent = Rc::default();
     let button = |choice| button(props, choice, &is_spent);

@@ -289,7 +289,7 @@ impl FaultMenu<'_> {
             let text = labelled(
                 self.lang,
                 FIRE_NOW.say(self.lang),
-                &narrate::phrase(self.lang, &timer.title),
+                &run.renamed(narrate::phrase(self.lang, &timer.title)),
             );
             let fire = Instruction::Fire { node, timer: timer.name };
             MenuChoice::of_message(Icon::CLOCK, text, PlayerMessage::Give(vec![fire], None))

@@ -15,6 +15,7 @@ use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::player::view::board::BoardProps;
 use crate::page::player::view::transport::UNDO;
 use crate::page::widgets::context::{on_click, send, sender, use_lang};
+use crate::page::widgets::name_fields::NameFields;
 
 const HOW: Text = Text::new(
     "Drag a slider, and the run follows. Its colours show how each value ends under the same faults.",
@@ -63,6 +64,10 @@ pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
                     }) }
                 </select>
             </label>
+            if props.run.is_free() {
+                <NameFields setup={setup.clone()} names={setup.names.clone()} is_folded=true
+                    on_change={sender(FreePlayMessage::Rename)} />
+            }
             <p class="gloss">{ HOW.say(props.lang) }</p>
             { numbers(props.lang, &setup.settings, sliders) }
             if !switches.is_empty() { <h3>{ SWITCHES.say(props.lang) }</h3> }

@@ -1,6 +1,7 @@
 //! The verdict at the top of the stage: what happened to the money.
 
 use faultline_engine::own_code::grid;
+use faultline_engine::own_names::Renaming;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text, narrate};
@@ -58,7 +59,7 @@ pub(crate) fn marked_headline(
     arena: &Arena,
     calls: &[String],
     books: &Books,
-    headline: &str,
+    headline: (&str, &Renaming),
 ) -> Html {
     let parts = say::parts_of_calls(lang, arena, calls, books, headline).into_iter();
     let part = |(part, is_fine)| {
@@ -118,6 +119,8 @@ pub(crate) fn verdict(props: &BoardProps, buttons: Buttons) -> Html {
     if run.position() == 0 && !bad {
         headline = NOT_BEGUN.say(props.lang).to_owned();
     }
+    let renaming = Renaming::of(run.world());
+    let headline = renaming.apply(headline);
     let untested = props.run.untested(props.lang);
     let lacks_logic = !grid::missing_logic(run.setup()).is_empty();
     let is_inconclusive = run.lacks_a_result()
@@ -142,7 +145,7 @@ pub(crate) fn verdict(props: &BoardProps, buttons: Buttons) -> Html {
             <h2 id="board-title">{ title }</h2>
             <p class="headline" role="status">
                 { icon(drawing) }
-                <span>{ marked_headline(props.lang, arena, calls, &books, &headline) }</span>
+                <span>{ marked_headline(props.lang, arena, calls, &books, (&headline, &renaming)) }</span>
             </p>
             <p class="headline-link">
                 if let Some((law, step)) = run.headline_law() {
@@ -159,7 +162,7 @@ pub(crate) fn verdict(props: &BoardProps, buttons: Buttons) -> Html {
             <dl class="accounts">
                 { for books.accounts.iter().map(|account| html! {
                     <div>
-                        <dt>{ narrate::account_name(props.lang, arena, account.owner) }</dt>
+                        <dt>{ run.renamed(narrate::account_name(props.lang, arena, account.owner)) }</dt>
                         <dd>{ if has_balances { account.balance.to_string() } else { "—".to_owned() } }</dd>
                     </div>
                 }) }
@@ -168,7 +171,7 @@ pub(crate) fn verdict(props: &BoardProps, buttons: Buttons) -> Html {
                     let settlement = narrate::settlement_word(props.lang, payment.settlement);
                     html! {
                         <div class={classes!("order", is_bad.then_some("bad"))}>
-                            <dt>{ narrate::request_name(props.lang, arena, calls, payment.id) }</dt>
+                            <dt>{ run.renamed(narrate::request_name(props.lang, arena, calls, payment.id)) }</dt>
                             <dd>
                                 <span>{ outcome }</span>
                                 if payment.amount.0 != 0 { <small>{ format!("{} · {settlement}", payment.amount) }</small> }

@@ -1,5 +1,6 @@
 //! The laws, and whether this run keeps them.
 
+use faultline_engine::Timeline;
 use faultline_engine::script::{LawReport, judge};
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::why::WHY;
@@ -19,7 +20,8 @@ pub(crate) const LAWS: Text = Text::new("Laws", "不变量");
 
 pub(crate) fn laws(props: &BoardProps) -> Html {
     let run = props.run.look();
-    let row = |report: LawReport| row(props.lang, report.law, report.verdict, report.broken_at);
+    let row =
+        |report: LawReport| row(props.lang, &run, report.law, report.verdict, report.broken_at);
     html! {
         <section class="panel laws" aria-labelledby="laws-title">
             <h2 id="laws-title">{ LAWS.say(props.lang) }</h2>
@@ -33,7 +35,7 @@ pub(crate) fn ask(command: Command) -> PageMessage {
     PageMessage::AskLaboratory(command)
 }
 
-fn row(lang: Lang, law: Law, verdict: Verdict, broken: Option<u32>) -> Html {
+fn row(lang: Lang, run: &Timeline, law: Law, verdict: Verdict, broken: Option<u32>) -> Html {
     let (class, drawing) = match verdict {
         Verdict::Holds => ("holds", Icon::Good),
         Verdict::Undecided => ("open", Icon::Open),
@@ -42,7 +44,7 @@ fn row(lang: Lang, law: Law, verdict: Verdict, broken: Option<u32>) -> Html {
     html! {
         <li {class}>
             { icon(drawing) }
-            <span class="sentence"><b>{ law.title.say(lang) }</b><small>{ law.sentence.say(lang) }</small></span>
+            <span class="sentence"><b>{ run.renamed(law.title.say(lang)) }</b><small>{ run.renamed(law.sentence.say(lang)) }</small></span>
             if let Some(step) = broken {
                 <span class="verdict">
                     <button type="button" class="link" onclick={on_click(PlayerMessage::Seek(step as usize))}>

@@ -178,7 +178,7 @@ fn item(
                 onclick={on_click(PlayerMessage::Seek(step))}>
                 <span class="at">{ format!("{step}") }</span>
                 <span class="what">
-                    { narrate::step_sentence(props.lang, names, record) }
+                    { narrate::step_sentence(props.lang, run.world(), record) }
                     if let Some(by) = by { <small class="by">{ by }</small> }
                     { for breaks.map(|(law, _)| html! {
                         <small class="breaks">{ labelled(props.lang, narrate::verdict_word(props.lang, Verdict::Broken), law.title.say(props.lang)) }</small>
@@ -186,13 +186,13 @@ fn item(
                 </span>
                 <span class="when">{ say::seconds(run.index().time(step)) }</span>
             </button>
-            if current { { effects(props.lang, names, record) } }
+            if current { { effects(props.lang, run, names, record) } }
         </li>
     }
 }
 
 /// Draws the messages that a step sent, and the timers that it set or cancelled.
-fn effects(lang: Lang, names: &[String], record: &StepRecord) -> Html {
+fn effects(lang: Lang, run: &Timeline, names: &[String], record: &StepRecord) -> Html {
     if record.sent.is_empty() && record.timers.is_empty() {
         return Html::default();
     }
@@ -201,7 +201,7 @@ fn effects(lang: Lang, names: &[String], record: &StepRecord) -> Html {
         html! { <li>{ SENDS.say(lang) }{ " → " }{ to }{ " " }<code>{ &sent.text }</code></li> }
     });
     let timers = record.timers.iter().map(|(timer, change)| {
-        let name = narrate::phrase(lang, &timer.title());
+        let name = run.renamed(narrate::phrase(lang, &timer.title()));
         match change {
             TimerChange::Set(span) => html! {
                 <li>{ SETS_TIMER.say(lang) }{ " " }<b>{ name }</b>{ " " }{ narrate::span(lang, *span) }</li>

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use faultline_engine::RunFault;
+use faultline_engine::own_names::Renaming;
 use faultline_engine::script::Fix;
 use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, fix as words};
@@ -55,6 +56,9 @@ pub(crate) fn fixes_under_why(player: &Player, cx: &PageCx) -> Html {
 pub(crate) fn fix_note(player: &Player, cx: &PageCx) -> Html {
     let fix = fix_in_run(player, cx);
     let Some((title, verdict)) = fix else { return Html::default() };
+    let renaming = Renaming::of(player.run(cx).look().world());
+    let (title, verdict) =
+        (renaming.apply(title), verdict.map(|verdict| verdict.renamed(&renaming)));
     html! {
         <p class="fix-note" role="note">
             <span>{ labelled(cx.lang(), WITH_FIX.say(cx.lang()), &title) }</span>
@@ -100,7 +104,9 @@ fn FixPanel(FixesProps { list, run }: &FixesProps) -> Html {
 fn FixCard(CardProps { list, run, nth }: &CardProps) -> Html {
     let (lang, nth) = (use_lang(), *nth);
     let (listed, is_open) = (&list.fixes[nth], list.open() == Some(nth));
-    let (fix, view) = (&listed.fix, VerdictView { lang, verdict: listed.verdict.as_ref() });
+    let renaming = Renaming::of(run.look().world());
+    let verdict = listed.verdict.clone().map(|verdict| verdict.renamed(&renaming));
+    let (fix, view) = (&listed.fix, VerdictView { lang, verdict: verdict.as_ref() });
     let replayed = use_memo(is_open.then(|| (run.clone(), fix.clone(), lang)), |asked| {
         asked.as_ref().and_then(|(run, fix, lang)| replayed(run, fix, *lang))
     });
@@ -140,7 +146,7 @@ fn FixCard(CardProps { list, run, nth }: &CardProps) -> Html {
                         <button type="button" name="apply" class={(!is_wrong).then_some("primary")} onclick={on_press(FixesMessage::Apply(nth))}>{ apply.say(lang) }</button>
                         if is_lost { <button type="button" onclick={on_press(FixesMessage::Retry)}>{ icon(Icon::Bolt) }{ ATTACK_AGAIN.say(lang) }</button> }
                     </div>
-                    if is_decided && !fix.because.is_empty() { <p class="fix-because">{ fix.because.say(lang) }</p> }
+                    if is_decided && !fix.because.is_empty() { <p class="fix-because">{ renaming.apply(fix.because.say(lang).into()) }</p> }
                     { view.remarks(Section::Learn) }
                     <div class="fix-buttons">if !is_wrong { { watch } }{ view.bounds(true) }</div>
                 </div>
@@ -150,7 +156,7 @@ fn FixCard(CardProps { list, run, nth }: &CardProps) -> Html {
     html! {
         <li class={classes!("fix-card", is_open.then_some("open"))} ref={card}>
             <button type="button" aria-expanded={is_open.to_string()} onclick={on_press(FixesMessage::Open(nth))}>
-                <b>{ fix.title.say(lang) }</b>{ " " }
+                <b>{ renaming.apply(fix.title.say(lang).into()) }</b>{ " " }
                 if !is_open { { line.clone() } }
             </button>
             if is_open { { body() } }

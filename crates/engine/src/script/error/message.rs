@@ -66,6 +66,7 @@ impl ErrorKind {
             }
             // The page has its own sentence for this: `narrate::setting_error`.
             ErrorKind::Setting(error) => error.to_string(),
+            ErrorKind::OwnName(error) => error.say(lang),
             ErrorKind::Time(error) => error.text().say(lang).into(),
             ErrorKind::Number { word, least, most } => say(
                 "'{}' is not valid here; write a number from {} to {}",
@@ -176,6 +177,10 @@ impl Want {
                 "the name of a law, such as an_order_is_charged_once",
                 "不变量的名称，例如 an_order_is_charged_once",
             ),
+            Want::OwnName => Text::new(
+                "your name for it, as in: name worker-a pay-7f9c",
+                "你给它起的名称，例如 name worker-a pay-7f9c",
+            ),
             Want::Change => Text::new(
                 "what cures it: set fencing on, run lock/redis or restart 12s",
                 "如何修复：set fencing on、run lock/redis 或 restart 12s",
@@ -197,6 +202,7 @@ impl Name {
             Name::Order => Text::new("order", "订单"),
             Name::Account => Text::new("account", "账户"),
             Name::Question => Text::new("question", "问题"),
+            Name::Nameable => Text::new("name", "命名对象"),
         }
     }
 }

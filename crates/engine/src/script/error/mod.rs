@@ -9,6 +9,8 @@ use faultline_kernel::text::Lang;
 use faultline_kernel::time::SpanError;
 use faultline_protocols::settings::SettingError;
 
+use crate::own_names::NameError;
+
 /// A mistake in a script's text, with its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
@@ -47,6 +49,7 @@ pub enum ErrorKind {
         nearest: Option<String>,
     },
     Setting(SettingError),
+    OwnName(NameError),
     Time(SpanError),
     Number {
         word: String,
@@ -107,6 +110,7 @@ pub enum Want {
     Law,
     /// The change that a cure makes, such as `set fencing on`.
     Change,
+    OwnName,
 }
 
 /// The kind of thing that a word was expected to name.
@@ -122,6 +126,8 @@ pub enum Name {
     Order,
     Account,
     Question,
+    /// Our name of a machine, a customer or a request.
+    Nameable,
 }
 
 /// A section of a script. Sections must appear in this order.

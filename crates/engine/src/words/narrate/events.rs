@@ -14,20 +14,25 @@ pub fn event_sentence(lang: Lang, names: &[String], event: &Event) -> String {
 
 /// Describes an event as a clause, with `who` as its subject.
 pub(super) fn event_clause(lang: Lang, names: &[String], event: &Event, who: &str) -> String {
-    let mut clause = (event.verb.says)(&|name| event.number(name)).say(lang).replace("{who}", who);
-    for (name, number) in &event.numbers {
-        let said = match *name {
-            "node" => node_name(names, *number),
-            _ => number.to_string(),
+    let mut rest = (event.verb.says)(&|name| event.number(name)).say(lang);
+    let mut clause = String::new();
+    // The template is read only once, as an own name may look like a placeholder.
+    while let Some((before, after)) = rest.split_once('{')
+        && let Some((place, after)) = after.split_once('}')
+    {
+        let before = std::mem::take(&mut clause) + before;
+        rest = match (place, event.number(place)) {
+            ("node", Some(node)) => {
+                push_value(&mut clause, &before, &node_name(names, node), after)
+            }
+            (_, Some(number)) => push_value(&mut clause, &before, &number.to_string(), after),
+            (_, None) => {
+                clause = if place == "who" { before + who } else { format!("{before}{{{place}}}") };
+                after
+            }
         };
-        let place = format!("{{{name}}}");
-        while let Some((before, after)) = clause.split_once(&place) {
-            let mut filled = String::new();
-            let after = push_value(&mut filled, before, &said, after);
-            clause = filled + after;
-        }
     }
-    clause
+    clause + rest
 }
 
 fn node_name(names: &[String], node: u64) -> String {

@@ -118,7 +118,7 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
             }
             _ => return instruction_phrase(lang, &spoken_names(lang, run.world()), first, None),
         };
-    fill(text.say(lang), &values)
+    run.renamed(fill(text.say(lang), &values))
 }
 
 /// Describes an interference of `first` that the cured run omits, and how to fix the script.
@@ -172,7 +172,7 @@ pub fn suggestion(lang: Lang, run: &Timeline, fault: &Interference) -> String {
     if matches!(fault.action(), Some(Action::Crash { .. })) && fault.lasts == Some(Span::ZERO) {
         return fill(Text::new("{}, and restart it at once", "{}并立即重启").say(lang), &[what]);
     }
-    lasting(lang, what, fault.lasts)
+    run.renamed(lasting(lang, what, fault.lasts))
 }
 
 /// Describes a crash during `step`, after `sends` messages were sent: `Crash bank after writing, before sending`.
@@ -194,12 +194,8 @@ pub fn crash_within(lang: Lang, run: &Timeline, step: usize, sends: u16) -> Opti
     };
     let sent = record.sent.get(usize::from(last))?;
     let (message, to) = (quoted(&phrase(lang, &sent.short)), name(&names, sent.at.to));
-    Some(say(
-        lang,
-        "Crash {} after sending {} to {}",
-        "让 {0} 向 {2} 发出{1}后崩溃",
-        &[&node, &message, &to],
-    ))
+    let words = Text::new("Crash {} after sending {} to {}", "让 {0} 向 {2} 发出{1}后崩溃");
+    Some(run.renamed(fill(words.say(lang), &[node, message, to])))
 }
 
 fn envelope(run: &Timeline, it: &Interference, at: InFlight) -> Option<Phrase> {

@@ -110,14 +110,9 @@ pub fn news_of_run(
         }
         None => summary,
     };
-    with_breach(
-        lang,
-        arena,
-        world.calls(),
-        summary,
-        &books,
-        &mut broken.into_iter().map(|law| run.as_it_stands(law)),
-    )
+    let mut broken = broken.into_iter().map(|law| run.as_it_stands(law));
+    let (news, is_bad) = with_breach(lang, arena, world.calls(), summary, &books, &mut broken);
+    (run.renamed(news), is_bad)
 }
 
 fn is_begun(payment: &Payment) -> bool {
@@ -212,7 +207,8 @@ pub fn outcome_in_run(lang: Lang, run: &Timeline, payment: &Payment) -> (String,
     let (outcome, is_bad) = payment_outcome(lang, arena, payment);
     let is_blocked = (arena.outcome)(payment).text == commit::BLOCKED;
     let obstacle = if is_blocked { obstacle(lang, run.world(), payment) } else { None };
-    (obstacle.map(|obstacle| labelled(lang, &outcome, &obstacle)).unwrap_or(outcome), is_bad)
+    let outcome = obstacle.map(|obstacle| labelled(lang, &outcome, &obstacle)).unwrap_or(outcome);
+    (run.renamed(outcome), is_bad)
 }
 
 /// Names what blocks a transfer: banks that are in doubt about it, or else a fault that still lasts.

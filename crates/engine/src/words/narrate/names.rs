@@ -2,28 +2,18 @@
 //!
 //! A node has one name on a screen, so every view gets it from [`node_name`], or from a function that calls it.
 
-use faultline_kernel::{NodeId, phrase};
+use faultline_kernel::NodeId;
 use faultline_protocols::simulation::Simulation;
 use faultline_protocols::wording::Phrase;
 
-use crate::words::{Lang, Text};
+use crate::own_names::{Renaming, our_name};
+use crate::words::Lang;
 
-/// The names in scripts that are everyday nouns. Chinese texts translate them, so pictures do too.
-const NOUNS: [Text; 7] = [
-    Text::new("auditor", "审计员"),
-    Text::new("bank", "银行"),
-    Text::new("cache", "缓存"),
-    Text::new("database", "数据库"),
-    Text::new("gateway", "网关"),
-    Text::new("phone", "手机"),
-    Text::new("provider", "支付平台"),
-];
-
-/// Returns what users read as a node's name, with its article.
+/// Returns what users read as a node's name, with its article: their own name for it, or else ours.
 #[inline(never)]
 pub fn node_name(world: &Simulation, node: NodeId) -> Phrase {
-    let own = (world.dialect().spoken_name)(world, node);
-    own.unwrap_or_else(|| translated(&world.world().protocol().members[node.index()].name))
+    let ours = &world.world().protocol().members[node.index()].name;
+    Renaming::of(world).name(ours).map_or_else(|| our_name(world, node), Phrase::from)
 }
 
 /// Lists the nodes' names for sentences and buttons: `bank-north`, `the coordinator`.
@@ -46,15 +36,6 @@ pub fn shown_names(lang: Lang, world: &Simulation) -> Vec<String> {
 pub fn shown_name(lang: Lang, world: &Simulation, name: &str) -> String {
     let node = world.names().iter().position(|known| known == name);
     node.map_or_else(|| name.into(), |node| shown_names(lang, world).swap_remove(node))
-}
-
-/// Translates a name that is one of the [`NOUNS`], alone or with one letter or digit: `gateway-b`.
-fn translated(name: &str) -> Phrase {
-    let said = NOUNS.iter().find_map(|noun| {
-        let suffix = name.strip_prefix(noun.en)?;
-        matches!(suffix.as_bytes(), [] | [b'-', _]).then(|| phrase!("{}{}", "{}{}", *noun, suffix))
-    });
-    said.unwrap_or_else(|| name.into())
 }
 
 /// Capitalises the article of a [spoken name](spoken_names) that begins `text`. Other names stay in lower case.

@@ -6,12 +6,13 @@ use faultline_protocols::ledger::Claimed;
 use faultline_protocols::simulation::Sent;
 
 use super::events::event_clause;
-use super::fragments::{list, name, sentence, span, subject};
+use super::fragments::{list, name, quoted, sentence, span, subject};
 use super::labels::{phrase, send_clause};
 use super::money::news_of_run;
 use super::names::spoken_names;
 use crate::Timeline;
 use crate::explain::lost_message::{LostMessage, Reaction};
+use crate::own_names::Renaming;
 use crate::words::{Lang, Text, say};
 
 const IN_THE_END: Text = Text::new("In the end", "最终");
@@ -20,8 +21,9 @@ const IF_LOST_AND_LEFT_ALONE: Text =
     Text::new("If it is lost, and the run is then left alone", "如果它丢了，之后不再干预");
 
 /// Says what sending a message means: `bank-north confirms the decision to the coordinator.`
-pub fn send_sentence(lang: Lang, names: &[String], sent: &Sent) -> String {
-    sentence(lang, &sender_clause(lang, names, sent))
+pub fn send_sentence(lang: Lang, run: &Timeline, sent: &Sent) -> String {
+    let clause = sender_clause(lang, &spoken_names(lang, run.world()), sent);
+    Renaming::of(run.world()).apply_around(sentence(lang, &clause), &[quoted(&sent.text)])
 }
 
 fn sender_clause(lang: Lang, names: &[String], sent: &Sent) -> String {
@@ -42,7 +44,7 @@ pub fn if_lost(lang: Lang, replay: &LostMessage) -> Option<String> {
         (reaction, result) => reaction.or(result)?,
     };
     let condition = if replay.lacks_later_steps { IF_LOST_AND_LEFT_ALONE } else { IF_LOST };
-    Some(sentence(lang, &labelled(lang, condition.say(lang), &told)))
+    Some(replay.lost.renamed(sentence(lang, &labelled(lang, condition.say(lang), &told))))
 }
 
 fn reaction_clause(lang: Lang, lost: &Timeline, reaction: &Reaction) -> Option<String> {

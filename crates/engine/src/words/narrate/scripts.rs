@@ -7,6 +7,7 @@ use super::money::times;
 use super::refusals::refusal;
 use super::settings::setting_error;
 use crate::link::LinkError;
+use crate::own_names::NameError;
 use crate::run::timeline::{MOST_STEPS, MOST_UNDER_WAY, MOST_UNTIL_QUIET};
 use crate::script::{ErrorKind, Found, Halt, LawReport, Unmet};
 use crate::words::{Lang, Text};
@@ -17,6 +18,11 @@ pub fn script_error(lang: Lang, kind: &ErrorKind) -> String {
         ErrorKind::Setting(error) => setting_error(lang, error),
         _ => sentence(kind.say(lang)),
     }
+}
+
+/// Says why an own name is refused.
+pub fn name_error(lang: Lang, error: &NameError) -> String {
+    sentence(error.say(lang))
 }
 
 pub fn link_error(lang: Lang, error: &LinkError) -> String {

@@ -55,7 +55,7 @@ pub fn sightings(lang: Lang, run: &Timeline, node: NodeId) -> (usize, Vec<Sighti
         let new = |text, silence| Sighting { text, silence, times: 1, step, is_forgotten: false };
         let is_crash = matches!(record.step.action, Action::Crash { .. });
         if !is_crash {
-            let text = input_sentence(lang, &names, &record);
+            let text = run.renamed(input_sentence(lang, run, &names, &record));
             let is_routine = record.changes.is_empty() || run.index().repeats(step) > 0;
             match seen[last_change..].iter_mut().find(|old| is_routine && old.text == text) {
                 Some(old) => (old.times, old.step) = (old.times + 1, step),
@@ -102,8 +102,8 @@ fn waits(run: &Timeline, node: NodeId) -> Vec<(usize, Span)> {
     inputs
 }
 
-fn input_sentence(lang: Lang, names: &[String], record: &StepRecord) -> String {
-    let marked = |short| format!("`{}`", phrase(lang, short));
+fn input_sentence(lang: Lang, run: &Timeline, names: &[String], record: &StepRecord) -> String {
+    let marked = |short| format!("`{}`", run.renamed(phrase(lang, short)));
     let asker = record.arrived.as_ref().map(|arrived| arrived.at.from);
     let input = match (&record.arrived, &record.fired, &record.command) {
         (Some(arrived), ..) => {

@@ -3,7 +3,7 @@
 use faultline_kernel::text::{fill, labelled};
 use faultline_kernel::{Action, Fate, TimerChange};
 use faultline_protocols::lock::event::{ASKS, DELETES};
-use faultline_protocols::simulation::{Arrival, Sent, StepRecord};
+use faultline_protocols::simulation::{Arrival, Sent, Simulation, StepRecord};
 use faultline_protocols::wallet;
 use faultline_protocols::wording::{MessageWords, Subject};
 
@@ -11,12 +11,15 @@ use super::events::event_clause;
 use super::faults::{fault_clause, lost};
 use super::fragments::{it, name, quoted, sentence, subject};
 use super::labels::{fired_clause, phrase, send_clause, set_clause};
+use super::names::spoken_names;
+use crate::own_names::Renaming;
 use crate::words::{Lang, Text, say};
 
-/// Describes a step using only its record. For example:
+/// Describes a step of a run by its record. `world` is any state of that run. For example:
 ///
 /// `worker-a gets “OK” from redis: it now believes it holds the lock. It asks bank whether order 42 is paid.`
-pub fn step_sentence(lang: Lang, names: &[String], record: &StepRecord) -> String {
+pub fn step_sentence(lang: Lang, world: &Simulation, record: &StepRecord) -> String {
+    let names = &spoken_names(lang, world);
     let cause = cause_clause(lang, names, record);
     let happened = events_clause(lang, names, record);
     let first = match happened {
@@ -24,10 +27,23 @@ pub fn step_sentence(lang: Lang, names: &[String], record: &StepRecord) -> Strin
         Some(happened) => labelled(lang, &cause, &happened),
     };
     let first = sentence(lang, &first);
-    match effects_clause(lang, names, record) {
+    let whole = match effects_clause(lang, names, record) {
         None => first,
         Some(effects) => say(lang, "{} It {}.", "{}它{}。", &[&first, &effects]),
+    };
+    renamed_around_wires(world, record, whole)
+}
+
+/// Puts own names into a text about a step, but not into the wire text that it quotes.
+fn renamed_around_wires(world: &Simulation, record: &StepRecord, text: String) -> String {
+    let renaming = Renaming::of(world);
+    if renaming.is_empty() {
+        return text;
     }
+    let mut wires = Vec::from_iter(record.sent.iter().map(|sent| &sent.text));
+    wires.extend(record.arrived.iter().map(|arrived| &arrived.text));
+    wires.extend(record.unsent.iter().map(|unsent| &unsent.words.wire));
+    renaming.apply_around(text, &Vec::from_iter(wires.into_iter().map(|wire| quoted(wire))))
 }
 
 pub(super) fn cause_clause(lang: Lang, names: &[String], record: &StepRecord) -> String {

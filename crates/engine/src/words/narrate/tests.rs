@@ -237,9 +237,8 @@ fn unknown_names_are_said_as_they_are() {
 /// Plays a protocol through every kind of fault and collects what is said of each step.
 fn sentences(lang: Lang, entry: &'static Entry) -> Vec<String> {
     let timeline = through_every_fault(Setup::of(entry));
-    let names = timeline.world().names();
     let records = (1..=timeline.len()).filter_map(|step| timeline.record(step));
-    records.map(|record| step_sentence(lang, &names, &record)).collect()
+    records.map(|record| step_sentence(lang, timeline.world(), &record)).collect()
 }
 
 /// The number of steps that `through_every_fault` plays, enough to go well past the last fault.
@@ -293,11 +292,10 @@ fn every_step_has_a_sentence() {
 fn a_message_is_told_in_its_own_words() {
     for entry in sweep(catalog::all()) {
         let mut timeline = through_every_fault(Setup::of(entry));
-        let names = timeline.world().names();
         for step in 1..=timeline.len() {
             timeline.seek(step);
             let record = timeline.record(step).expect("it was played");
-            let told = Lang::ALL.map(|lang| (lang, step_sentence(lang, &names, &record)));
+            let told = Lang::ALL.map(|lang| (lang, step_sentence(lang, timeline.world(), &record)));
             let sent = |at| record.sent.iter().any(|sent| sent.at == at);
             // The sentence omits a message that an event of the step already describes.
             let asks = record.events.iter().any(|event| event.verb.name == "asks");
@@ -310,7 +308,7 @@ fn a_message_is_told_in_its_own_words() {
                         continue;
                     };
                     let mut parts = words.say(*lang).split(['{', '}']).step_by(2);
-                    assert!(parts.all(|part| told.contains(part)), "{words:?}\n{told}");
+                    assert!(parts.all(|part| told.contains(part.trim())), "{words:?}\n{told}");
                 }
             }
         }

@@ -78,10 +78,9 @@ pub fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: Spot) -
         (_, SpotTarget::Message(number)) => {
             let line = run.index().messages()[number as usize];
             let sent = || {
-                Some(narrate::phrase(
-                    lang,
-                    &run.record(line.sent as usize)?.sent.get(usize::from(line.nth_send?))?.short,
-                ))
+                let record = run.record(line.sent as usize)?;
+                let label = &record.sent.get(usize::from(line.nth_send?))?.short;
+                Some(run.renamed(narrate::phrase(lang, label)))
             };
             let text = match fault {
                 SpotFault::LostMessage => {
@@ -124,7 +123,7 @@ pub fn fault_at(lang: Lang, baseline: &Baseline, fault: SpotFault, spot: Spot) -
             lang,
             "Request “{}”",
             "请求“{}”",
-            &[&narrate::phrase(lang, &run.world().command_label(nth))],
+            &[&run.renamed(narrate::phrase(lang, &run.world().command_label(nth)))],
         ),
         _ => say(lang, "Crash {}", "让 {} 崩溃", &[node]),
     }
@@ -177,7 +176,7 @@ pub(super) fn ending(
         SpotOutcome::Stuck => say(lang, "stuck, and {}", "卡住，{}", &[&harm]),
         SpotOutcome::Harm => news,
     };
-    (ending, harm)
+    (struck.renamed(ending), struck.renamed(harm))
 }
 
 /// Describes a mark: `Pause worker-a after step 5: Order 42 charged twice.`

@@ -48,7 +48,10 @@ impl FaultGoal {
         let is_new = |(_, text): &(_, String)| known.iter().all(|(_, other)| other != text);
         let (line, text) = answers(run, lang).into_iter().find(is_new)?;
         let names = narrate::spoken_names(lang, run.world());
-        Some(fill(ANSWERS.say(lang), &[&names[line.from.index()], &names[line.to.index()], &text]))
+        Some(fill(
+            ANSWERS.say(lang),
+            &[&names[line.from.index()], &names[line.to.index()], &run.renamed(text)],
+        ))
     }
 }
 

@@ -114,7 +114,8 @@ impl HarmlessInquiry {
         } else if !self.is_done() {
             let (nth, count) = (self.checks_done, self.faults.len());
             self.reason = CHECKS[nth / count](self, &self.faults[nth % count]).map(|reason| {
-                HarmlessReason { headline: self.facts().as_sentence(&reason.headline), ..reason }
+                let headline = self.facts().as_sentence(&reason.headline);
+                HarmlessReason { headline, proof: self.run.renamed(&reason.proof), ..reason }
             });
             self.checks_done += 1;
         }

@@ -14,6 +14,10 @@ pub(super) fn name(names: &[String], nodes: &[NodeId]) -> (String, String) {
     if nodes.len() == 1 {
         return (first.clone(), String::new());
     }
+    // Own names need not have a common beginning.
+    if nodes.iter().any(|node| split(&names[node.index()]).0 != split(first).0) {
+        return (format!("{first} +{}", nodes.len() - 1), String::new());
+    }
     let members: Vec<_> = nodes.iter().map(|node| split(&names[node.index()]).1).collect();
     (format!("{} ×{}", split(first).0, nodes.len()), members.join(", "))
 }

@@ -101,7 +101,7 @@ impl Causes<'_> {
             let done = record
                 .events
                 .last()
-                .map(|event| format!("{} · {not_sent}", event.label().say(plan.lang)));
+                .map(|event| format!("{} · {not_sent}", plan.say(event.label())));
             return done.into_iter().chain([not_sent]).collect();
         }
         let kind = KeyMoment::at(self.run, mark.step).map(|moment| moment.kind);
@@ -179,7 +179,7 @@ fn is_retry(plan: &Plan<'_>, step: usize) -> bool {
 fn flags(plan: &Plan<'_>) -> Vec<Flag> {
     let (mut flags, mut placer) = (axis::flags(plan, &[]), Placer::default());
     for flag in flags.iter_mut().rev() {
-        let text = flag.laws[0].breach.say(plan.lang);
+        let text = &plan.say(flag.laws[0].breach);
         let w = width(text, Face::Strong) + 12.0;
         let x = (flag.x - w / 2.0).max(plan.left()).min(plan.right() - w);
         let room = Rect { x, y: 3.0, w, h: 19.0 };

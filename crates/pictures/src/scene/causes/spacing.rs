@@ -46,7 +46,8 @@ impl Causes<'_> {
     pub(super) fn spans(&self, end: usize, lang: Lang) -> Vec<([usize; 2], f64)> {
         let mut spans = Vec::new();
         for &number in &self.messages {
-            let text = short_phrase(self.run, number).map(|short| narrate::phrase(lang, &short));
+            let text = short_phrase(self.run, number)
+                .map(|short| self.run.renamed(narrate::phrase(lang, &short)));
             spans.push((
                 self.ends(number),
                 24.0 + width(&text.unwrap_or_default(), Face::Sans) / 2.0,

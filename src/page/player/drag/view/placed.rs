@@ -35,7 +35,8 @@ pub(crate) fn FaultPlace(
     &FaultPlaceProps { ref run, entry, may_replay }: &FaultPlaceProps,
 ) -> Html {
     let (lang, source) = (use_lang(), FaultSource::Entry(entry));
-    let subject = Rc::new((free_play::course(&run.look()), entry, lang));
+    let subject =
+        Rc::new((free_play::course(&run.look()), entry, lang, run.look().setup().names.clone()));
     let found = use_state(|| None::<(_, Option<String>, Option<NearMiss>)>);
     let known = found.as_ref().filter(|(about, ..)| *about == subject);
     let is_due = known.is_none() && may_replay && run.look().len() <= MOST_STEPS;

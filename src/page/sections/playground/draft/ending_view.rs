@@ -1,7 +1,9 @@
 //! Draws the end of a draft: the limit that it keeps, and the changes that lead from the draft to the result.
 
 use faultline_engine::Script;
+use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
+use faultline_engine::own_names::Renaming;
 use faultline_engine::replay::interference;
 use faultline_engine::words::narrate::{self, protocol_title};
 use faultline_engine::words::text::{fill, labelled};
@@ -39,20 +41,21 @@ struct DraftChange {
     run: Option<String>,
 }
 
-pub(super) fn ending(cx: &SectionCx, open: &OpenDraft, draft: &FirstDraft) -> Html {
+pub(super) fn ending(cx: &SectionCx, run: &Timeline, open: &OpenDraft, draft: &FirstDraft) -> Html {
     let lang = cx.lang();
     html! {
         <div class="draft-end">
             <h4>{ FINISHED.say(lang) }</h4>
-            { open.ending.search.as_deref().map(|search| search_result(lang, search)) }
+            { open.ending.search.as_deref().map(|search| search_result(lang, run, search)) }
             { button("primary", SEE_CHANGES.say(lang), DraftMessage::ShowChanges(true)) }
             if open.shows_changes { <ChangesSheet changes={changes(cx, draft)} /> }
         </div>
     }
 }
 
-fn search_result(lang: Lang, search: &DraftSearch) -> Html {
-    let verdict = search.verdict.as_ref();
+fn search_result(lang: Lang, run: &Timeline, search: &DraftSearch) -> Html {
+    let verdict = search.verdict.clone().map(|verdict| verdict.renamed(&Renaming::of(run.world())));
+    let verdict = verdict.as_ref();
     html! {
         <div role="status" aria-busy={search.is_pending().to_string()}>
             // A limit is neither a success nor a warning, so it gets no sign and no colour.

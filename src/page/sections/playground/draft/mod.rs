@@ -154,7 +154,8 @@ impl Playground {
         run.draft = Some(draft);
         let is_unused = player.shows_own_run(cx)
             && player.run(cx).draft.is_some()
-            && !player.run(cx).can_undo();
+            && !player.run(cx).can_undo()
+            && player.run(cx).look().setup().names.is_empty();
         let unused = is_unused.then(|| player.run_id(cx));
         player.open_over(cx, run, unused);
         player.show_whole_run(true);
@@ -356,7 +357,9 @@ impl OpenDraft {
         if self.brought.take_if(|brought| *brought != course || why.is_some()).is_some() {
             self.diagnosis = None;
         }
-        self.diagnosis.take_if(|known| (&known.course, known.lang) != (&course, lang));
+        self.diagnosis.take_if(|known| {
+            (&known.course, &known.course.0.names, known.lang) != (&course, &course.0.names, lang)
+        });
         // Two holders alone harm nobody, and what follows them may have another cause.
         let is_early = |law: Law| law == Law::AT_MOST_ONE_HOLDER && run.position() < run.len();
         let Some((law, _)) = run
@@ -383,7 +386,10 @@ impl OpenDraft {
             .filter_map(Culprit::declared)
             .filter(|_| !is_aside && self.brought.is_none())
         {
-            cx.progress.drafts.note_found(draft, guilty, run.setup(), scripts::whole(&run));
+            // Progress outlasts a run, so it is stored without the run's own names.
+            let mut unnamed = run.clone();
+            unnamed.rename(Default::default());
+            cx.progress.drafts.note_found(draft, guilty, run.setup(), scripts::whole(&unnamed));
         }
         self.diagnosis = Some(Rc::new(RunDiagnosis { course, law: law.name, lang, culprits }));
     }

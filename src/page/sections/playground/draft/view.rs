@@ -1,5 +1,6 @@
 //! Draws a draft's column: its mistakes as not found, found or fixed, and the switch to the protocol with all fixes.
 
+use faultline_engine::Timeline;
 use faultline_engine::catalog::Entry;
 use faultline_engine::words::narrate::protocol_title;
 use faultline_engine::words::text::fill;
@@ -199,7 +200,7 @@ pub(crate) fn mistakes(
                 damage(&culprit.name, &culprit.sentence, true, lang)
             }
             (MistakeStanding::NotFound, _) => {
-                not_found(cx, draft, mistake, (next == Some(nth)).then_some(nth))
+                not_found(cx, &run, draft, mistake, (next == Some(nth)).then_some(nth))
             }
             _ => known(cx, draft, nth, *standing),
         }
@@ -229,7 +230,7 @@ pub(crate) fn mistakes(
             if offers_next_try {
                 <DraftButton class="primary" label={NEXT_TRY.say(lang)} sends={AnyMessage::from(FreePlayMessage::BeginAgain)} />
             }
-            if is_finished && !is_other_protocol { { ending(cx, open, draft) } }
+            if is_finished && !is_other_protocol { { ending(cx, &run, open, draft) } }
         </DraftSection>
     }
 }
@@ -273,6 +274,7 @@ fn damage(name: &str, sentence: &str, is_listed: bool, lang: Lang) -> Html {
 /// Draws the row of a mistake that is still hidden. Only the first has a hint, and gets its `index`.
 fn not_found(
     cx: &SectionCx,
+    run: &Timeline,
     draft: &FirstDraft,
     mistake: &DraftMistake,
     index: Option<usize>,
@@ -287,7 +289,7 @@ fn not_found(
     };
     html! {
         <NotFoundRow {is_hinted}>
-            <p>{ text.to_owned() }</p>
+            <p>{ run.renamed(text) }</p>
             if let Some(nth) = index { { button("link", label.say(lang), message(nth)) } }
         </NotFoundRow>
     }

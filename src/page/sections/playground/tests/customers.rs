@@ -42,7 +42,8 @@ fn one_gateway_makes_deposits_in_order_at_any_replica() {
     assert_eq!((page.charges(), page.run().index().breaks().len()), (6, 0));
     let (arena, books) = (page.run().setup().entry.arena, page.run().world().books());
     let headline = narrate::headline(Lang::En, arena, &books);
-    let [(sentence, true)] = &say::parts_of_calls(Lang::En, arena, &[], &books, &headline)[..]
+    let [(sentence, true)] =
+        &say::parts_of_calls(Lang::En, arena, &[], &books, (&headline, &Default::default()))[..]
     else {
         panic!("{headline}")
     };

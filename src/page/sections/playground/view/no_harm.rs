@@ -61,7 +61,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
     let course = free_play::course(&run.look());
     let result = free_play::last_decisive_step(&run.look());
     let asked = (run.look().position() >= result && is_unharmed(&run.look(), &course.1))
-        .then_some((course, result, lang));
+        .then_some((course, result, lang, run.look().setup().names.clone()));
     // The key of the run under analysis, and the search for the reason why it is unharmed.
     let search = use_mut_ref(|| (None, None::<HarmlessInquiry>));
     let repeat = use_mut_ref(|| None);
@@ -90,6 +90,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
     let repeat = asked.as_ref().and(repeat.borrow().as_ref()).and_then(|event| {
         let recognised =
             narrate::event_sentence(lang, &narrate::spoken_names(lang, run.look().world()), event);
+        let recognised = run.look().renamed(recognised);
         let is_news = reason.as_ref().is_none_or(|reason| reason.headline != recognised);
         is_news.then(|| html! { <p>{ fill(REPEATED.say(lang), &[recognised]) }</p> })
     });
@@ -107,7 +108,7 @@ pub(crate) fn NoHarmNote(PlayProps { run }: &PlayProps) -> Html {
         let onclick = sender(move |_: MouseEvent| FreePlayMessage::Replay(list.clone()));
         html! {
             <>
-                <p>{ sentence }</p>
+                <p>{ run.look().renamed(sentence) }</p>
                 <button type="button" {onclick}>{ SLOW_WIRE.say(lang) }</button>
             </>
         }

@@ -177,8 +177,8 @@ fn Customers(&CustomersProps { ref run, streams }: &CustomersProps) -> Html {
             <>
                 <div class="requests">
                     <button type="button" disabled={obstacle.is_some()} aria-describedby={id.clone()}
-                        onclick={on_click(FreePlayMessage::Request(nth))}>{ phrase(lang, &button.label) }</button>
-                    <small {id}>{ phrase(lang, &obstacle.clone().unwrap_or_else(|| button.limit(&now))) }</small>
+                        onclick={on_click(FreePlayMessage::Request(nth))}>{ now.renamed(phrase(lang, &button.label)) }</button>
+                    <small {id}>{ now.renamed(phrase(lang, &obstacle.clone().unwrap_or_else(|| button.limit(&now)))) }</small>
                     if obstacle.as_ref().is_some_and(RequestButton::is_limit) {
                         <button type="button" class="link" onclick={on_click(FreePlayMessage::BeginAgain)}>{ BEGIN_AGAIN.say(lang) }</button>
                     }

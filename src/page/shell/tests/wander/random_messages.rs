@@ -3,17 +3,19 @@
 use faultline_engine::explain::cures;
 use faultline_engine::explain::weak_spots::{Spot, SpotFault, SpotTarget};
 use faultline_engine::measure::rush::RushDial;
+use faultline_engine::own_names::Nameable;
 use faultline_engine::replay::interference;
 use faultline_engine::run::partition::Partition;
-use faultline_engine::script::View;
+use faultline_engine::script::{Show, View};
 use faultline_engine::{Instruction, Timeline, catalog};
 use faultline_kernel::{Action, Jump, NodeId, Span};
 use faultline_lab::{Command, Goal};
 use faultline_lessons::LESSONS;
 use faultline_lessons::chapters::CHAPTERS;
+use faultline_lessons::editing::{Edit, Field};
 use faultline_lessons::exercise::ExerciseKind;
 use faultline_lessons::listings::{LineId, Listings};
-use faultline_lessons::plan::{BUILT_IN, Plan};
+use faultline_lessons::plan::{BUILT_IN, Extra};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
@@ -47,8 +49,10 @@ use crate::page::sections::lesson::your_turn::Grip;
 use crate::page::sections::playground::PlaygroundMessage;
 use crate::page::sections::playground::rush::RushMessage;
 use crate::page::sections::teach::TeachMessage;
+use crate::page::sections::teach::editor::EditorMessage;
 use crate::page::sections::teach::homework::HomeworkMessage;
 use crate::page::sections::teach::homework::task::HomeworkTask;
+use crate::page::sections::teach::view::deck::SlideKind;
 use crate::page::shell::saved::testing::nth_run;
 use crate::page::shell::state::State;
 
@@ -71,6 +75,7 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<AnyMessage> {
         0..=24 if page.rush_shown().is_some() => rush(rng)?.into(),
         0..=24 if page.player().panel::<ShownMap>().is_some() => on_map(rng)?.into(),
         0..=24 if matches!(page.route(), Route::Repair(_)) => repair(rng)?.into(),
+        0..=24 if page.slide_editor_shown().is_some() => slides(rng)?.into(),
         0..=39 if page.player().panel::<HeldFault>().is_some() => dragging(rng)?.into(),
         0..=1 if is_free => DragMessage::Take(FaultSource::Tray(nth), 0).into(),
         0..=24 if is_review => review(rng, page)?,
@@ -176,6 +181,12 @@ fn common(rng: &mut Pcg32, page: &State) -> Option<AnyMessage> {
         1..=4 => LessonMessage::Turn { onward: nth > 0 }.into(),
         5 => LessonMessage::Predict(nth).into(),
         6 => FreePlayMessage::OpenProtocol(protocol).into(),
+        7 if nth == 0 => {
+            let all = Nameable::all(&[run.world().clone()]);
+            let name = one(rng, &["", "pay-7f9c", "<b>{}`", "支付"])?;
+            let thing = &all[rng.random_range(0..all.len())];
+            FreePlayMessage::Rename(run.setup().names.with(&all, thing, name).ok()?).into()
+        }
         7 => FreePlayMessage::Protocol(protocol).into(),
         8 => {
             let switch = one(rng, knobs.switches)?;
@@ -300,15 +311,29 @@ fn teach(rng: &mut Pcg32, page: &State) -> Option<AnyMessage> {
             &any![Jump((nth, slide)), Part(nth + 1), exercise, Vary(None), ShiftCountdown(true)],
         );
     }
-    let (_, lessons, minutes) = one(rng, &BUILT_IN)?;
-    let plan = Plan { lessons: lessons.to_vec(), minutes, ..Plan::default() };
+    let extra = one(rng, &[Extra::Welcome, Extra::Discussions, Extra::Break(1), Extra::Closing])?;
+    let plan = one(rng, &BUILT_IN)?.plan().toggle_extra(extra);
     let at_home = any![
         Resume,
-        Write,
-        CodeMessage::EditLesson(lessons[0]),
+        Write("title Ours\nrun lock/none\nsay One.\nask charges\n".into()),
+        TeachMessage::Edit(plan.lessons[0]),
         AddSlide("Lunch".into(), "At noon.".into())
     ];
     if nth == 0 { one(rng, &at_home) } else { Some(Present(plan).into()) }
+}
+
+fn slides(rng: &mut Pcg32) -> Option<EditorMessage> {
+    use Edit::{AddQuestion, AddSlide, AddText, RemoveSlide, Step, Type};
+    use EditorMessage::{Keep, Present, Redo, Select, ToggleScript, TypeScript, Undo};
+    let (part, step) = (rng.random_range(0..3), Step(rng.random_range(0..9)));
+    let typed = Type(Field::Sentence, "Ours.".into());
+    let edit = one(
+        rng,
+        &[AddQuestion, AddSlide, AddText, RemoveSlide, step, typed, Edit::Show(Show::Why)],
+    )?;
+    let (select, script) = (Select((part + 1, SlideKind::Question)), TypeScript("say".into()));
+    let other = one(rng, &[Keep, Present, Redo, Undo, ToggleScript, select, script])?;
+    one(rng, &[EditorMessage::Edit(part, edit), other])
 }
 
 fn learn(rng: &mut Pcg32) -> Option<AnyMessage> {

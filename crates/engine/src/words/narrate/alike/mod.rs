@@ -83,7 +83,7 @@ pub fn ruled_out_by(lang: Lang, run: &Timeline) -> String {
     match record.as_ref().and_then(|record| record.arrived.as_ref()) {
         Some(arrived) => {
             let sender = name(&spoken_names(lang, run.world()), arrived.at.from);
-            let message = quoted(&phrase(lang, &arrived.short));
+            let message = quoted(&run.renamed(phrase(lang, &arrived.short)));
             say(
                 lang,
                 "Ruled out by {} from {}.",
@@ -150,7 +150,7 @@ fn message_fault(
         Action::Delay(..) => Text::new("{} from {} to {} is late", "{1} 发给 {2} 的{0}延迟了"),
         _ => return None,
     };
-    let label = quoted(&phrase(lang, &run.sent(message)?.short));
+    let label = quoted(&run.renamed(phrase(lang, &run.sent(message)?.short)));
     Some(fill(text.say(lang), &[label, name(names, message.from), name(names, message.to)]))
 }
 
@@ -192,7 +192,8 @@ fn fact(lang: Lang, run: &Timeline, difference: &Difference, answer: i64) -> Str
         (Fact::Made(id), _) => {
             let payment = books.payments.iter().find(|payment| payment.id == id);
             let outcome = payment.map(|payment| payment_outcome(lang, arena, payment).0);
-            return sentence(lang, &format!("{} {}", request(id), outcome.unwrap_or_default()));
+            let clause = format!("{} {}", request(id), outcome.unwrap_or_default());
+            return run.renamed(sentence(lang, &clause));
         }
         (Fact::Booked(_, Cents(..0)), 0) => Text::new("{} has not debited {}", "{}没有扣款 {}"),
         (Fact::Booked(_, Cents(..0)), _) => Text::new("{} has debited {}", "{}已扣款 {}"),
@@ -233,5 +234,5 @@ fn fact(lang: Lang, run: &Timeline, difference: &Difference, answer: i64) -> Str
     {
         clause = say(lang, "{} ({})", "{}（{}）", &[&clause, &request(id)]);
     }
-    sentence(lang, &clause)
+    run.renamed(sentence(lang, &clause))
 }

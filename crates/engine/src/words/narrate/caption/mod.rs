@@ -19,6 +19,7 @@ use super::fragments::{it, sentence, subject};
 use super::names::spoken_names;
 use super::steps::{acting, event_clauses, ignored_clause, timer_clauses};
 use crate::Timeline;
+use crate::own_names::Renaming;
 use crate::words::{Lang, say};
 use cause::Cause;
 
@@ -162,13 +163,18 @@ impl CaptionedStep<'_> {
         }
     }
 
-    /// Turns a clause into a sentence. A node's name or a key at its start is not capitalised.
+    /// Turns a clause into a sentence. A name or a key at its start is not capitalised.
     fn finished(&self, clause: &str) -> String {
-        let mut text = sentence(self.lang, clause.trim_end());
+        let mut text = Renaming::of(self.after).apply(sentence(self.lang, clause.trim_end()));
         let first = text.split([' ', '’']).next().unwrap_or_default();
+        let begins_it = |name: &String| name.split([' ', '’']).next() == Some(first);
         if self.lang == Lang::En
             && first.bytes().all(|letter| letter.is_ascii_lowercase() || letter == b'-')
-            && self.names.iter().all(|name| name != first)
+            && !self.names.iter().any(begins_it)
+            && self
+                .after
+                .own_words()
+                .is_none_or(|own| !own.names.iter().any(|(_, name)| begins_it(name)))
             && let Some(initial) = text.get_mut(..1)
         {
             initial.make_ascii_uppercase();

@@ -190,6 +190,7 @@ impl Sequence<'_> {
 
     /// Writes a note over one node, or over all.
     fn note(&self, node: Option<NodeId>, text: &str) -> String {
+        let text = &self.run.renamed(text);
         match node {
             Some(node) => format!("    Note over n{}: {}\n", node.0, wrapped(text, 32)),
             None => format!("    Note over n0,n{}: {}\n", self.names.len() - 1, wrapped(text, 60)),
