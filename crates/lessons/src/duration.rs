@@ -53,8 +53,13 @@ impl Lesson {
         self.minutes_at(&ALONE)
     }
 
-    pub(super) fn minutes_in_class(&self) -> usize {
-        self.minutes_at(&IN_CLASS)
+    /// Estimates the minutes that a class takes, with or without the notes' discussions and variations.
+    pub fn minutes_in_class(&self, discusses: bool) -> usize {
+        self.minutes_at(&if discusses {
+            IN_CLASS
+        } else {
+            Pace { note: 0, variation: 0, ..IN_CLASS }
+        })
     }
 
     fn minutes_at(&self, pace: &Pace) -> usize {
@@ -95,7 +100,7 @@ mod tests {
             ["", "try Crash it.\n", "note Why?\nvary So.\n", "ask charges\n", fixes].map(|lines| {
                 text += lines;
                 let lesson = Lesson::new("", text.clone()).unwrap();
-                (lesson.minutes(), lesson.minutes_in_class())
+                (lesson.minutes(), lesson.minutes_in_class(true))
             });
         assert_eq!(minutes, [(1, 1), (1, 1), (1, 4), (2, 6), (3, 10)]);
     }

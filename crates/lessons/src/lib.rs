@@ -21,6 +21,7 @@ mod closing;
 mod cover;
 pub mod drafts;
 mod duration;
+pub mod editing;
 pub mod exercise;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod fix_tests;
@@ -56,7 +57,7 @@ pub use predictions::Responses;
 pub use predictions::{Revealed, Votes};
 pub use state::FIX_IT;
 pub use state::review::{Review, ReviewTask};
-pub use state::{Asked, LessonState};
+pub use state::{Asked, LessonState, first_sentence};
 pub use state::{FaultGoal, GoalHint, GoalRecord, GoalTry, Interlude, LeaseSlider, TryReport};
 
 use std::borrow::Cow;

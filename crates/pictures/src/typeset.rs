@@ -62,7 +62,7 @@ pub fn wrapped<'t>(
 }
 
 /// Puts as many words on each line as fit. A word begins after a space or a Chinese stop, or with a Chinese letter.
-fn filled<'t>(text: &'t str, room: f64, width: Measure<'_>) -> Vec<&'t str> {
+pub(crate) fn filled<'t>(text: &'t str, room: f64, width: Measure<'_>) -> Vec<&'t str> {
     let begins_word = |&(at, letter): &(usize, char)| {
         let Some(before) = text[..at].chars().next_back() else { return false };
         match before {

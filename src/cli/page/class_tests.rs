@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use faultline_engine::words::Lang;
 use faultline_lab::json;
-use faultline_lessons::plan::{BUILT_IN, Plan};
+use faultline_lessons::plan::{Plan, TWO_HOURS};
 use faultline_tiers::by_tier;
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;
@@ -96,7 +96,7 @@ impl Classroom {
     }
 
     fn present(&mut self) {
-        let plan = Plan { lessons: BUILT_IN[0].1.into(), ..Plan::default() };
+        let plan = Plan { lessons: TWO_HOURS.plan().lessons, ..Plan::default() };
         self.send(0, TeachMessage::Present(plan));
         self.exchange_all();
     }

@@ -44,6 +44,7 @@ use interlude::OpenInterlude;
 use own_try::OwnTry;
 pub use own_try::TryReport;
 use pages::{Page, pages};
+pub use texts::first_sentence;
 pub(super) use texts::slide;
 
 pub struct LessonState {

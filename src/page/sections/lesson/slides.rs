@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use faultline_engine::words::{Lang, Text};
-use faultline_lessons::plan::{Plan, Slide};
+use faultline_lessons::plan::{Extra, Plan, Slide};
 
 use super::RunScreen;
 use crate::class::lead::SlidePosition;
@@ -93,13 +93,17 @@ impl RunScreen {
         }
     }
 
-    /// Presents a course from its title.
+    /// Presents a course from its title, or from its first lesson if it has no welcome.
     pub(crate) fn begin_course(&mut self, cx: &mut SectionCx, plan: Plan) {
         let Some(&first) = plan.lessons.first() else { return };
         cx.classroom.presented = plan;
         self.open_lesson(cx, first);
         self.come_back(cx);
-        self.slide_position = SlidePosition::Title;
+        if cx.classroom.presented.leaves_out(Extra::Welcome) {
+            self.show_opening(cx);
+        } else {
+            self.slide_position = SlidePosition::Title;
+        }
     }
 
     /// Remembers the part that Teach is presenting, and starts its slide's countdown.

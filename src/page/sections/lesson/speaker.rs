@@ -3,7 +3,7 @@
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Text, fix as words};
 use faultline_lessons::LessonState;
-use faultline_lessons::plan::Slide;
+use faultline_lessons::plan::{Extra, Slide};
 
 use super::RunScreen;
 use super::view::screen::{NEXT, PREVIOUS};
@@ -17,6 +17,10 @@ use crate::page::sections::SectionCx;
 const OPENING: Text = Text::new("The opening", "开场");
 const PART: Text = Text::new("Part {} of {}", "第 {} 部分，共 {} 部分");
 pub(crate) const NOTES: Text = Text::new("Notes for the speaker", "讲师备注");
+const UNPLANNED_NOTES: Text = Text::new(
+    "Notes for the speaker (this course has no time to discuss them)",
+    "讲师备注（本课程没有安排讨论时间）",
+);
 const QUESTION: Text = Text::new("The question", "问题");
 pub(crate) const ANSWER: Text = Text::new("The run will answer", "运行会给出的答案");
 const ANSWERED: Text = Text::new("The answer", "答案");
@@ -137,7 +141,10 @@ pub(crate) fn prompt(screen: &RunScreen, cx: &SectionCx) -> Vec<String> {
         add(&part, lesson_state.text(lang).join("\n"));
     }
     if screen.attempts(cx).is_none_or(|attempts| attempts.chosen.is_none()) {
-        add(NOTES.say(lang), lesson_state.notes(lang).join("\n"));
+        let is_unplanned =
+            screen.agenda_item(cx).is_some() && cx.course().leaves_out(Extra::Discussions);
+        let heading = if is_unplanned { UNPLANNED_NOTES } else { NOTES };
+        add(heading.say(lang), lesson_state.notes(lang).join("\n"));
     }
     for (number, one) in (1..).zip(screen.variations(cx)) {
         add(&fill(VARIATION.say(lang), &[format!("{number}")]), one.text.say(lang).into());

@@ -12,9 +12,9 @@ use faultline_lessons::{Lesson, own};
 
 use crate::class::lead::SlidePosition;
 use crate::page::base::notice::Notice;
-use crate::page::player::{say, scripts};
+use crate::page::player::say;
+use crate::page::player::scripts::{self, Trouble};
 use crate::page::sections::SectionCx;
-use crate::page::sections::code::CodeMessage;
 use crate::page::sections::lesson::turning::AgendaItem;
 use crate::page::sections::progress::Progress;
 
@@ -42,9 +42,7 @@ pub(crate) fn paced(plan: Plan, minutes: usize) -> Plan {
 
 /// Lists the built-in courses with their names.
 pub(crate) fn built_in() -> impl Iterator<Item = (Text, Plan)> {
-    BUILT_IN.iter().map(|&(name, lessons, minutes)| {
-        (name, Plan { lessons: lessons.to_vec(), minutes, ..Plan::default() })
-    })
+    BUILT_IN.iter().map(|ready| (ready.name, ready.plan()))
 }
 
 pub(crate) struct AgendaRow {
@@ -98,18 +96,17 @@ impl Progress {
         }
     }
 
-    /// Gives `linked`, whose link has no minutes, the timing of the trainer's own or a built-in course with the same lessons.
+    /// Gives `linked`, whose link has no minutes, the timing of the trainer's own or a built-in course with that link.
     pub(crate) fn timed(&self, linked: Plan) -> Plan {
         let mut known =
             [self.planned.clone()].into_iter().chain(built_in().map(|(_, ready)| ready));
-        let same = known.find(|plan| plan.lessons == linked.lessons);
+        let same = known.find(|plan| plan.link() == linked.link());
         Plan { minutes: same.map_or(linked.minutes, |plan| plan.minutes), ..linked }
     }
 }
 
 impl SectionCx {
-    /// Replaces lesson `old` by `new`, or removes it, in the trainer's list and all courses. The
-    /// editor still offers the old text.
+    /// Replaces lesson `old` by `new`, or removes it, in the trainer's list and all courses.
     pub(crate) fn replace_lesson(&mut self, old: &str, new: Option<&'static str>) {
         let Progress { own_lessons, planned, followed, .. } = &mut self.progress;
         for ids in [
@@ -120,9 +117,6 @@ impl SectionCx {
         ] {
             let new = new.filter(|new| !ids.contains(new));
             *ids = ids.iter().filter_map(|id| if *id == old { new } else { Some(*id) }).collect();
-        }
-        if let Some(old) = faultline_lessons::find(old) {
-            self.queue(CodeMessage::KeepSpare(old.source.to_string()));
         }
     }
 
@@ -161,15 +155,78 @@ impl SectionCx {
     }
 }
 
+/// Lists what keeps a text from being a lesson.
+pub(super) fn lesson_troubles(lang: Lang, text: &str) -> Vec<Trouble> {
+    match scripts::open(lang, text) {
+        Ok((run, _))
+            if run.lesson_state().is_some_and(|it| !it.lesson().script.title.is_empty()) =>
+        {
+            Vec::new()
+        }
+        Ok(_) => vec![Trouble { line: 0, column: 0, what: NO_LESSON.say(lang).into() }],
+        Err(troubles) => troubles,
+    }
+}
+
 /// Makes a lesson of a text, or says what is wrong with it.
 pub(crate) fn check_lesson(lang: Lang, text: &str) -> Result<&'static Arc<Lesson>, String> {
-    if let Err(troubles) = scripts::open(lang, text) {
-        let first = troubles
-            .first()
-            .map(|it| say::placed(lang, (it.line as u32, it.column as u32), &it.what));
-        return Err(first.unwrap_or_default());
+    match lesson_troubles(lang, text).into_iter().next() {
+        None => own::adopt(text).map_err(|errors| errors.to_string()),
+        Some(Trouble { line: 0, what, .. }) => Err(what),
+        Some(first) => {
+            Err(say::placed(lang, (first.line as u32, first.column as u32), &first.what))
+        }
     }
-    let is_lesson =
-        |it: &&Arc<Lesson>| !it.script.task.parts.is_empty() && !it.script.title.is_empty();
-    own::adopt(text).ok().filter(is_lesson).ok_or_else(|| NO_LESSON.say(lang).to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_lessons::plan::{Extra, FORTY_FIVE_MINUTES, TWO_HOURS};
+
+    use super::*;
+    use crate::page::base::choices::DisplayMode;
+    use crate::page::base::message::PageMessage;
+    use crate::page::sections::lesson::LessonMessage;
+    use crate::page::sections::lesson::classroom::ClassMessage;
+    use crate::page::sections::teach::TeachMessage;
+    use crate::page::sections::teach::tests::reopened;
+    use crate::page::shell::saved;
+    use crate::page::shell::state::State;
+
+    #[test]
+    fn what_a_trainer_leaves_out_stays_out_after_a_reload_and_for_whoever_gets_the_link() {
+        let extras = [Extra::Break(1), Extra::Welcome, Extra::Exercise("double-spend")];
+        let plan = extras.iter().fold(TWO_HOURS.plan(), |plan, extra| plan.toggle_extra(*extra));
+        let mut trainer = State::new(Lang::En, true);
+        trainer.send(TeachMessage::Plan(plan.clone()));
+        assert_eq!(reopened(&saved::save(&trainer)).cx.progress.planned, plan);
+
+        let mut page = State::new(Lang::En, true);
+        page.cx.window.mode = DisplayMode::Presented;
+        page.send(PageMessage::Follow(course_link(&plan, link::stored)));
+        assert_eq!(page.cx.course(), &plan);
+        page.send(LessonMessage::Clicker { onward: false });
+        assert!(
+            page.run_screen().is_at_opening(&page.cx) && !page.run_screen().is_at_title(&page.cx)
+        );
+        for row in agenda(&plan, Lang::En) {
+            page.send(ClassMessage::Jump(row.item));
+            let shown = page.run_screen().slide(&page.cx).map(|slide| slide.title().en.to_owned());
+            let shown =
+                shown.unwrap_or_else(|| page.run_screen().opening_title(&page.cx, Lang::En));
+            assert_eq!(shown, row.title);
+            assert!(!["Break", "Exercise: fix it"].contains(&&*shown));
+        }
+    }
+
+    #[test]
+    fn an_earlier_link_with_the_two_lessons_of_the_short_course_keeps_its_65_minutes() {
+        let minutes = |link: &str| {
+            let mut page = State::new(Lang::En, true);
+            page.send(PageMessage::Follow(link.into()));
+            page.cx.progress.followed.total_minutes()
+        };
+        assert_eq!(minutes("course-double-spend.the-lock-that-expired"), 65);
+        assert!(minutes(&FORTY_FIVE_MINUTES.plan().link()) <= 45);
+    }
 }

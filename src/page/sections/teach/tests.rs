@@ -3,10 +3,11 @@
 use faultline_engine::link;
 use faultline_engine::words::Lang;
 use faultline_lessons::exercise::Exercise;
-use faultline_lessons::plan::{BUILT_IN, Plan, Slide};
+use faultline_lessons::plan::{Plan, Slide, TWO_HOURS};
 
 use super::TeachMessage;
-use super::course::{agenda, built_in, course_link};
+use super::course::{agenda, course_link};
+use super::editor::EditorMessage;
 use crate::class::lead::{QuestionPhase, SlidePosition};
 use crate::class::results::hardest_first;
 use crate::class::screen::Phase;
@@ -35,17 +36,13 @@ fn with_own_lesson() -> State {
     let mut page = State::new(Lang::En, true);
     page.send(CodeMessage::Keep(MINE.into()));
     let plan = Plan {
-        lessons: [BUILT_IN[0].1, &page.cx.progress.own_lessons].concat(),
+        lessons: [TWO_HOURS.plan().lessons, page.cx.progress.own_lessons.clone()].concat(),
         minutes: 15,
         ..Plan::default()
     };
     page.send(TeachMessage::Plan(plan.clone()));
     page.cx.progress.followed = plan;
     page
-}
-
-fn script(page: &State) -> &str {
-    page.code[Editor::Script as usize].text(page.cx.lang())
 }
 
 fn go_home(page: &mut State, section: Section) {
@@ -57,19 +54,11 @@ fn open_part(page: &mut State, id: &str, number: usize) {
     page.send(PageMessage::Follow(format!("teach/{id}/{part}")));
 }
 
-/// Presses Keep under Teach.
-fn keep(page: &mut State) {
-    page.send(CodeMessage::Keep(script(page).into()));
-}
-
-fn retype(page: &mut State, old: &str, new: &str) {
-    page.send(CodeMessage::Write(Editor::Script, Some(script(page).replace(old, new))));
-}
-
+/// Changes a lesson's script in the slide editor, and goes back to Teach.
 fn edit(page: &mut State, id: &'static str, old: &str, new: &str) {
-    page.send(CodeMessage::EditLesson(id));
-    retype(page, old, new);
-    keep(page);
+    page.send(TeachMessage::Edit(id));
+    page.send(EditorMessage::TypeScript(sources(&[id])[0].replace(old, new)));
+    go_home(page, Section::Teach);
 }
 
 fn sources(ids: &[&str]) -> Vec<String> {
@@ -136,7 +125,7 @@ fn a_link_to_a_course_brings_its_own_lessons_along() {
 }
 
 #[test]
-fn a_new_version_of_a_lesson_takes_its_place_and_the_old_text_is_kept() {
+fn a_new_version_of_a_lesson_takes_its_place_and_a_text_with_a_mistake_does_not() {
     let mut page = with_own_lesson();
     let old = page.cx.progress.own_lessons[0];
     edit(&mut page, old, "Two.", "The end.");
@@ -145,7 +134,6 @@ fn a_new_version_of_a_lesson_takes_its_place_and_the_old_text_is_kept() {
             && page.cx.progress.own_lessons[0] != old
             && page.cx.progress.followed.lessons[4] == page.cx.progress.own_lessons[0]
     );
-    assert_eq!(page.code[Editor::Script as usize].spare_texts(), [MINE]);
     for broken in ["run 2pc", "run lock/none\n", &MINE.replace("at the end", "when bank refuses")] {
         page.send(CodeMessage::Keep(broken.into()));
         assert_eq!(
@@ -215,7 +203,7 @@ fn votes_by_class(page: &State) -> Vec<(u32, &str, u32)> {
         .collect()
 }
 
-fn reopened(session: &str) -> State {
+pub(super) fn reopened(session: &str) -> State {
     saved::restore(session, State::new(Lang::En, true)).unwrap()
 }
 
@@ -250,7 +238,7 @@ fn a_tab_that_was_left_open_deletes_no_class_of_another_tab() {
 }
 
 fn two_hours() -> Plan {
-    built_in().next().unwrap().1
+    TWO_HOURS.plan()
 }
 
 fn next_lesson(page: &State) -> Option<&'static str> {
@@ -350,8 +338,7 @@ fn a_tab_that_was_left_open_deletes_no_course_of_another_tab() {
 fn the_first_draft_is_a_lesson_that_arrives_in_teach() {
     for lang in [Lang::En, Lang::Zh] {
         let mut page = State::new(lang, true);
-        page.send(TeachMessage::Write);
-        page.send(CodeMessage::Keep(page.typed_in(Editor::Script).unwrap().into()));
+        page.send(TeachMessage::Write(super::NEW_LESSON.say(lang).into()));
         assert_eq!(
             (page.cx.notice(), page.cx.section(), page.cx.progress.own_lessons.len()),
             (None, Section::Teach, 1)
@@ -472,14 +459,13 @@ fn a_courses_title_and_slides_of_text_go_with_its_link_and_are_presented() {
 fn every_built_in_lesson_can_be_copied_and_each_press_makes_another_copy() {
     let mut page = State::new(Lang::En, true);
     for lesson in faultline_lessons::LESSONS.iter() {
-        page.send(CodeMessage::EditLesson(lesson.id));
-        assert_eq!(page.typed_in(Editor::Script), Some(&*lesson.source));
-        assert!(faultline_lessons::own::adopt(&lesson.source).is_ok(), "{}", lesson.id);
+        page.send(TeachMessage::Edit(lesson.id));
+        let copy = page.cx.progress.own_lessons[0];
+        assert_eq!(sources(&[copy]), [&*lesson.source]);
+        page.send(TeachMessage::RemoveLesson(copy));
     }
     for name in ["Our customer", "Carol"] {
-        page.send(CodeMessage::EditLesson("double-spend"));
-        retype(&mut page, "Alice", name);
-        keep(&mut page);
+        edit(&mut page, "double-spend", "Alice", name);
     }
     let copies = sources(&page.cx.progress.own_lessons);
     assert!(copies[0].contains("Our customer") && copies[1].contains("Carol"));
@@ -500,28 +486,23 @@ fn editing_one_of_two_slides_with_the_same_heading_changes_that_one_also_in_the_
     edit(&mut page, second, "Second.", "Last.");
     slides(&page, [("Rules", "First."), ("Rules", "Last.")]);
 
-    page.send(CodeMessage::EditLesson(page.cx.progress.own_lessons[0]));
-    retype(&mut page, "title Rules", "mistake");
-    keep(&mut page);
     let mut page = reopened(&saved::save(&page));
-    assert!(shows(&page, "You are editing “Rules”"));
-    retype(&mut page, "mistake", "title Welcome");
-    keep(&mut page);
+    let first = page.cx.progress.own_lessons[0];
+    edit(&mut page, first, "title Rules", "title Welcome");
     slides(&page, [("Welcome", "First."), ("Rules", "Last.")]);
 }
 
 #[test]
-fn a_file_a_new_text_and_a_deliberate_copy_replace_no_lesson() {
+fn a_file_a_new_lesson_and_a_script_of_your_code_replace_no_lesson() {
     let mut page = with_own_lesson();
     let mine = page.cx.progress.own_lessons[0];
-    page.send(CodeMessage::EditLesson(mine));
+    page.send(TeachMessage::Edit(mine));
     page.send(CodeMessage::Keep(MINE.replace("Two.", "From a file.")));
-    page.send(TeachMessage::Write);
-    keep(&mut page);
-    page.send(CodeMessage::EditLesson(mine));
-    page.send(CodeMessage::EditAsNewLesson);
-    retype(&mut page, "Two.", "A copy.");
-    keep(&mut page);
+    page.send(TeachMessage::Write(MINE.replace("Two.", "New.")));
+    let typed = MINE.replace("Two.", "Typed.");
+    page.send(CodeMessage::Write(Editor::Script, Some(typed.clone())));
+    page.send(CodeMessage::Keep(typed.clone()));
+    assert_eq!(page.slide_editor_shown().unwrap().lesson().source, typed);
     assert_eq!(
         (
             page.cx.progress.own_lessons.len(),

@@ -12,7 +12,6 @@ use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::lesson::speaker::prompt;
 use crate::page::sections::teach::TeachMessage;
-use crate::page::sections::teach::course::built_in;
 use crate::page::shell::saved;
 use crate::page::shell::state::State;
 
@@ -24,7 +23,7 @@ fn turn(page: &mut State, onward: bool) {
 fn at_the_end_of(lesson: &str) -> State {
     let mut page = State::new(Lang::En, true);
     page.send(ClassMessage::Report(json::write(&ClassReport::default())));
-    page.send(TeachMessage::Present(built_in().next().unwrap().1));
+    page.send(TeachMessage::Present(faultline_lessons::plan::TWO_HOURS.plan()));
     let found = faultline_lessons::find(lesson).unwrap();
     let last = found.part_name(found.script.task.parts.len());
     page.send(PageMessage::Follow(format!("teach/{lesson}/{last}")));

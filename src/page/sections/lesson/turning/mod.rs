@@ -3,6 +3,8 @@
 //! A course has its title, then its lessons, each followed by the plan's slides. A lesson has its opening, then its
 //! parts. A part has up to four kinds of slide: its text, Fix it, its question, and the votes.
 
+use faultline_lessons::plan::Extra;
+
 use super::classroom::ClassMessage;
 use super::{LessonMessage, RunScreen};
 use crate::class::lead::{FixSlide, QuestionPhase, SlidePosition};
@@ -83,7 +85,7 @@ impl RunScreen {
         } else if let Some(id) = self.lesson_before(cx) {
             self.turn_to_lesson(cx, id);
             self.finish_lesson(cx, usize::MAX);
-        } else if self.agenda_item(cx).is_some() {
+        } else if self.agenda_item(cx).is_some() && !cx.course().leaves_out(Extra::Welcome) {
             self.slide_position = SlidePosition::Title;
         }
     }

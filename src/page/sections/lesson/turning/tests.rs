@@ -1,5 +1,5 @@
 use faultline_engine::words::Lang;
-use faultline_lessons::plan::{Plan, Slide};
+use faultline_lessons::plan::{FORTY_FIVE_MINUTES, ONE_DAY, Plan, Slide, TWO_HOURS};
 use faultline_tiers::by_tier;
 
 use crate::class::results::ROWS_PER_SLIDE;
@@ -13,7 +13,6 @@ use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::{Class, ClassMessage};
 use crate::page::sections::lesson::speaker::prompt;
 use crate::page::sections::teach::TeachMessage;
-use crate::page::sections::teach::course::built_in;
 use crate::page::shell::saved::{restore, save};
 use crate::page::shell::state::State;
 
@@ -27,7 +26,7 @@ fn presenting(plan: Plan) -> State {
 }
 
 fn two_hours() -> State {
-    presenting(built_in().next().unwrap().1)
+    presenting(TWO_HOURS.plan())
 }
 
 /// Describes what the projector shows.
@@ -51,8 +50,8 @@ fn screen(page: &State) -> String {
 }
 
 fn walk_there_and_back(class: Option<Class>) {
-    for (_, plan) in built_in().take(by_tier(1, usize::MAX)) {
-        let mut page = presenting(plan);
+    for ready in [&TWO_HOURS, &FORTY_FIVE_MINUTES, &ONE_DAY].iter().take(by_tier(1, usize::MAX)) {
+        let mut page = presenting(ready.plan());
         page.cx.classroom.class = class.clone();
         let mut seen = Vec::new();
         while page.cx.notice() != Some(Notice::LastLesson) {
@@ -93,7 +92,7 @@ fn walk_there_and_back(class: Option<Class>) {
 }
 
 #[test]
-fn going_back_undoes_going_forward_in_both_courses() {
+fn going_back_undoes_going_forward_in_the_ready_courses() {
     walk_there_and_back(None);
 }
 
@@ -176,7 +175,7 @@ fn the_key_for_an_editor_does_not_leave_the_slides() {
 #[test]
 fn escape_leaves_and_the_title_comes_back_with_its_times_after_a_reload() {
     let own = Plan { lessons: vec!["double-spend"], minutes: 40, ..Plan::default() };
-    for plan in [built_in().next().unwrap().1, own.clone()] {
+    for plan in [TWO_HOURS.plan(), own.clone()] {
         let mut page = presenting(plan.clone());
         page.send(TeachMessage::Plan(own.clone()));
         page.send(PageMessage::Escape);

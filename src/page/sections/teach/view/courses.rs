@@ -3,7 +3,7 @@
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::find;
-use faultline_lessons::plan::{Plan, Row, Slide};
+use faultline_lessons::plan::{Extra, Plan, Row, Slide};
 use yew::prelude::*;
 
 use super::materials::Materials;
@@ -21,7 +21,7 @@ use crate::page::widgets::jump::jump;
 pub(super) const YOURS: Text = Text::new("Your course", "你的课程");
 pub(super) const OPTIONAL: Text = Text::new("skip if late", "时间不够可跳过");
 const LINKED: Text = Text::new("The course from your link", "链接里的课程");
-const PRESENT: Text = Text::new("Present", "开始演示");
+pub(crate) const PRESENT: Text = Text::new("Present", "开始演示");
 const RESUME: Text = Text::new("Continue", "继续演示");
 const WITH_NOTES: Text = Text::new("With notes", "带备注演示");
 const LEFT: Text = Text::new("Where you left off", "上次讲到");
@@ -35,6 +35,12 @@ const YOU_GET: Text = Text::new(
 const CHOOSE: Text = Text::new("Choose lessons", "去选课");
 const EARLIER: Text = Text::new("Move “{}” up", "把“{}”上移一位");
 const TAKE_OUT: Text = Text::new("Take “{}” out", "移除“{}”");
+const PUT_BACK: Text = Text::new("Put “{}” back", "恢复“{}”");
+const DISCUSSIONS: Text = Text::new("Discussions within the lessons", "课中讨论");
+const UNDISCUSSED: Text = Text::new(
+    "Every slide and vote, without the discussions that the notes suggest.",
+    "包含全部幻灯片和投票，不含备注里建议的讨论。",
+);
 
 /// The number of lessons above which a course lists them in two columns.
 const MOST_IN_A_COLUMN: usize = 8;
@@ -42,10 +48,8 @@ const MOST_IN_A_COLUMN: usize = 8;
 /// Draws the ready courses, and the next thing to do.
 pub(super) fn courses(cx: &SectionCx) -> Html {
     let mut all: Vec<_> = built_in().collect();
-    let is_linked = |plan: &Plan| {
-        (&plan.lessons, plan.minutes)
-            == (&cx.progress.followed.lessons, cx.progress.followed.minutes)
-    };
+    let followed = (cx.progress.followed.link(), cx.progress.followed.minutes);
+    let is_linked = |plan: &Plan| (plan.link(), plan.minutes) == followed;
     let is_listed = is_linked(&cx.progress.planned) || all.iter().any(|(_, plan)| is_linked(plan));
     if !cx.progress.followed.lessons.is_empty() && !is_listed {
         all.push((LINKED, cx.progress.followed.clone()));
@@ -123,7 +127,7 @@ fn Start(StartProps { label, subject, message }: &StartProps) -> Html {
 pub(super) struct CourseOutlineProps {
     pub name: Text,
     pub plan: Plan,
-    /// Whether this is the trainer's own course, whose lessons can be moved and removed.
+    /// Whether this is the trainer's own course, whose rows can be moved and removed.
     #[prop_or_default]
     pub is_planned: bool,
     #[prop_or_default]
@@ -139,7 +143,23 @@ pub(super) fn CourseOutline(
         let onclick = on_click(TeachMessage::Plan(plan));
         html! { <button type="button" class="quiet small" aria-label={label.clone()} title={label} {onclick}>{ sign }</button> }
     };
-    let row = |Row { begins, title: what, lesson, slide }| {
+    // A row that is left out keeps its place and its button, so that the focus stays and one press undoes it.
+    let removable = |extra: Extra, what: &str, begins: String, minutes: usize| {
+        let is_out = plan.leaves_out(extra);
+        let (sign, label) = if is_out { ("+", PUT_BACK) } else { ("×", TAKE_OUT) };
+        html! {
+            <li class={classes!("added", is_out.then_some("left-out"))}>
+                <span>{ if is_out { String::new() } else { begins } }</span>
+                <p>{ what }</p>
+                <small>{ duration(lang, minutes) }</small>
+                { change(sign, fill(label.say(lang), &[what]), plan.toggle_extra(extra)) }
+            </li>
+        }
+    };
+    let row = |Row { begins, minutes, title: what, lesson, slide, extra }| {
+        if *is_planned && let Some(extra) = extra {
+            return removable(extra, &what, clock(begins), minutes);
+        }
         let at = if slide.is_none() { lesson } else { None };
         html! {
             <li>
@@ -148,6 +168,7 @@ pub(super) fn CourseOutline(
                     <Link to={rehearsal(plan.lessons[at])}>{ what.clone() }</Link>
                     if *is_planned {
                         if at > 0 { { change("↑", fill(EARLIER.say(lang), &[&what]), plan.earlier(at)) } }
+                        <small>{ duration(lang, minutes) }</small>
                         { change("×", fill(TAKE_OUT.say(lang), &[&what]), plan.toggle(plan.lessons[at])) }
                     }
                 } else {
@@ -157,15 +178,21 @@ pub(super) fn CourseOutline(
             </li>
         }
     };
+    let rows = if *is_planned { plan.outline(lang) } else { plan.timetable(lang) };
+    let discussions = if *is_planned { plan.minutes_of_discussions() } else { 0 };
     html! {
         <section class={classes!("hub-card", "course", (plan.lessons.len() > MOST_IN_A_COLUMN).then_some("long"))}>
             <header>
                 <h3>{ if plan.title.trim().is_empty() { name.say(lang) } else { plan.title.trim() }.to_owned() }</h3>
                 <p>{ length(lang, plan) }</p>
-                { time_bar(lang, plan) }
+                { time_bar(plan) }
                 <Start label={PRESENT} subject={name.say(lang)} message={TeachMessage::Present(plan.clone())} />
             </header>
-            <ol>{ for plan.timetable(lang).into_iter().map(row) }</ol>
+            <ol>
+                { for rows.into_iter().map(row) }
+                if discussions > 0 { { removable(Extra::Discussions, DISCUSSIONS.say(lang), String::new(), discussions) } }
+            </ol>
+            if !*is_planned && plan.leaves_out(Extra::Discussions) { <p>{ UNDISCUSSED.say(lang) }</p> }
             <footer>{ children.clone() }<Materials name={*name} plan={plan.clone()} /></footer>
         </section>
     }
@@ -176,35 +203,36 @@ pub(crate) fn clock(minutes: usize) -> String {
     format!("{}:{:02}", minutes / 60, minutes % 60)
 }
 
-fn length(lang: Lang, plan: &Plan) -> String {
-    let minutes = plan.schedule(lang).last().map_or(0, |(end, ..)| *end);
-    let count = plan.taught().count();
-    let lessons = if count == 1 { "{} lesson ·" } else { "{} lessons ·" };
-    let parts = [
-        (count, Text::new(lessons, "{} 课 ·")),
-        (minutes / 60, Text::new("{} h", "{} 小时")),
-        (minutes % 60, MINUTES),
-    ];
+/// Writes a course's lessons and its total time: `2 lessons · 1 h 5 min`.
+pub(super) fn length(lang: Lang, plan: &Plan) -> String {
+    let (count, time) = (plan.taught().count(), duration(lang, plan.total_minutes()));
+    let english = match count {
+        0 => return time,
+        1 => "{} lesson · {}",
+        _ => "{} lessons · {}",
+    };
+    fill(Text::new(english, "{} 课 · {}").say(lang), &[count.to_string(), time])
+}
+
+/// Writes minutes as `1 h 5 min`.
+pub(super) fn duration(lang: Lang, minutes: usize) -> String {
+    let parts = [(minutes / 60, Text::new("{} h", "{} 小时")), (minutes % 60, MINUTES)];
     let parts = parts.iter().filter(|(count, _)| *count > 0);
-    parts
-        .map(|(count, unit)| fill(unit.say(lang), &[count.to_string()]))
-        .collect::<Vec<_>>()
-        .join(" ")
+    Vec::from_iter(parts.map(|(count, unit)| fill(unit.say(lang), &[count.to_string()]))).join(" ")
 }
 
 /// Draws the timetable to scale: lessons are thick, breaks and exercises thin.
-fn time_bar(lang: Lang, plan: &Plan) -> Html {
-    let rows = plan.schedule(lang);
-    let end = rows.last().map_or(0, |(end, ..)| *end);
+fn time_bar(plan: &Plan) -> Html {
+    let bar = |row: &Row| {
+        let (from, to) = (row.begins, row.begins + row.minutes);
+        match row.extra {
+            None => html! { <path class="taught" d={format!("M{from} 0H{to}V4H{from}z")} /> },
+            Some(_) => html! { <path d={format!("M{from} 1H{to}V3H{from}z")} /> },
+        }
+    };
     html! {
-        <svg class="time-bar" viewBox={format!("0 0 {end} 4")} preserveAspectRatio="none" aria-hidden="true">
-            for ((from, _, lesson), (to, ..)) in rows.iter().zip(&rows[1..]) {
-                if lesson.is_some() {
-                    <path class="taught" d={format!("M{from} 0H{to}V4H{from}z")} />
-                } else {
-                    <path d={format!("M{from} 1H{to}V3H{from}z")} />
-                }
-            }
+        <svg class="time-bar" viewBox={format!("0 0 {} 4", plan.total_minutes())} preserveAspectRatio="none" aria-hidden="true">
+            { for plan.timetable(Lang::En).iter().filter(|row| row.minutes > 0).map(bar) }
         </svg>
     }
 }

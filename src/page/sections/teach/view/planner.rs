@@ -1,15 +1,16 @@
 //! Plans the trainer's own course: the lessons of one chapter to tick, beside the course so far.
 
+use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::chapters::CHAPTERS;
 use faultline_lessons::find;
 use faultline_lessons::plan::{AS_NEEDED, Plan};
+use faultline_pictures::slide_fit::SlideWords;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::courses::{CourseOutline, YOURS};
+use super::courses::{CourseOutline, YOURS, duration, length};
 use super::{OWN_LESSONS, own_lessons, rehearsal};
-use crate::page::sections::code::CodeMessage;
 use crate::page::sections::teach::TeachMessage;
 use crate::page::sections::teach::course::{LESSON_MINUTES, LONGEST_TITLE, built_in, paced};
 use crate::page::widgets::context::{Link, on_click, send, sender, use_lang};
@@ -29,6 +30,7 @@ const NEW_SLIDE: Text = Text::new("Add a slide of text", "添加一页文字");
 const HEADING: Text = Text::new("Heading", "标题");
 const BODY: Text = Text::new("Text, a paragraph a line", "正文，每行一段");
 const ADD: Text = Text::new("Add at the end", "添加到末尾");
+const ADDED: Text = Text::new("{} of it around the lessons", "其中其他环节占 {}");
 const CLEAR: Text = Text::new("Clear the course", "清空课程");
 
 /// A chapter of the map, or the trainer's own lessons.
@@ -104,7 +106,7 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own, new_slide }: &PlannerPr
                 </label>
                 <Link to={rehearsal(offer.id)}>{ REHEARSE.say(lang) }</Link>
                 if open.id != OWN_LESSONS {
-                    <button type="button" class="link" onclick={on_click(CodeMessage::EditLesson(offer.id))}>{ COPY.say(lang) }</button>
+                    <button type="button" class="link" onclick={on_click(TeachMessage::Edit(offer.id))}>{ COPY.say(lang) }</button>
                 }
             </li>
         }
@@ -125,33 +127,47 @@ pub(super) fn Planner(PlannerProps { plan, chapter, own, new_slide }: &PlannerPr
         TeachMessage::Title(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     html! {
-        <div class="planner">
-            <div class="hub-card picker">
-                <div role="group" aria-label={BY_CHAPTER.say(lang)}>{ for groups.iter().map(tab) }</div>
-                <ul>{ for open.lessons.iter().map(tick) }</ul>
-            </div>
-            if plan.lessons.is_empty() {
-                <div class="hub-card hub-empty">
-                    <h3>{ YOURS.say(lang) }</h3>
-                    <p>{ EMPTY.say(lang) }</p>
-                    <div class="buttons-row">
-                        for (name, plan) in built_in() { <button type="button" onclick={set(plan)}>{ name.say(lang) }</button> }
-                    </div>
+        <>
+            <div class="planner">
+                <div class="hub-card picker">
+                    <div role="group" aria-label={BY_CHAPTER.say(lang)}>{ for groups.iter().map(tab) }</div>
+                    <ul>{ for open.lessons.iter().map(tick) }</ul>
                 </div>
-            } else {
-                <CourseOutline name={YOURS} plan={plan.clone()} is_planned=true>
-                    <button type="button" class="link delete" onclick={set(Plan::default())}>{ CLEAR.say(lang) }</button>
-                    <label class="field wide">{ TITLE.say(lang) }
-                        <input type="text" maxlength={LONGEST_TITLE.to_string()} value={plan.title.clone()} oninput={name} />
-                    </label>
-                    <NewSlide typed={new_slide.clone()} />
-                    <label class="field">{ MINUTES.say(lang) }
-                        <input type="number" min={LESSON_MINUTES.start().to_string()} max={LESSON_MINUTES.end().to_string()}
-                            value={shown_minutes(plan)} placeholder={AUTOMATIC.say(lang)} onchange={pace} />
-                    </label>
-                </CourseOutline>
-            }
-        </div>
+                if plan.lessons.is_empty() {
+                    <div class="hub-card hub-empty">
+                        <h3>{ YOURS.say(lang) }</h3>
+                        <p>{ EMPTY.say(lang) }</p>
+                        <div class="buttons-row">
+                            for (name, plan) in built_in() { <button type="button" onclick={set(plan)}>{ name.say(lang) }</button> }
+                        </div>
+                    </div>
+                } else {
+                    <CourseOutline name={YOURS} plan={plan.clone()} is_planned=true>
+                        <button type="button" class="link delete" onclick={set(Plan::default())}>{ CLEAR.say(lang) }</button>
+                        <label class="field wide">{ TITLE.say(lang) }
+                            <input type="text" maxlength={LONGEST_TITLE.to_string()} value={plan.title.clone()} oninput={name} />
+                        </label>
+                        <NewSlide typed={new_slide.clone()} />
+                        <label class="field">{ MINUTES.say(lang) }
+                            <input type="number" min={LESSON_MINUTES.start().to_string()} max={LESSON_MINUTES.end().to_string()}
+                                value={shown_minutes(plan)} placeholder={AUTOMATIC.say(lang)} onchange={pace} />
+                        </label>
+                    </CourseOutline>
+                }
+            </div>
+            <p class="planned-sum" role="status">if !plan.lessons.is_empty() { { sum(lang, plan) } }</p>
+        </>
+    }
+}
+
+/// Draws the course's total time, which stays in sight while the planner scrolls.
+fn sum(lang: Lang, plan: &Plan) -> Html {
+    let added = plan.total_minutes() - plan.minutes_of_lessons();
+    html! {
+        <>
+            <b>{ labelled(lang, YOURS.say(lang), &length(lang, plan)) }</b>
+            if added > 0 { { " " }<span>{ fill(ADDED.say(lang), &[duration(lang, added)]) }</span> }
+        </>
     }
 }
 
@@ -184,12 +200,16 @@ fn NewSlide(NewSlideProps { typed }: &NewSlideProps) -> Html {
             send(TeachMessage::AddSlide(heading, body));
         }
     };
+    let paragraphs =
+        Vec::from_iter(typed[1].lines().map(str::trim).filter(|line| !line.is_empty()));
+    let warning = SlideWords::Text { title: &typed[0], paragraphs: &paragraphs }.warning(lang);
     html! {
         <details class="new-slide" open={was_begun}>
             <summary>{ NEW_SLIDE.say(lang) }</summary>
             <form {onsubmit} {oninput}>
                 <label class="field">{ HEADING.say(lang) }<input type="text" required=true maxlength={LONGEST_TITLE.to_string()} value={typed[0].clone()} ref={heading} /></label>
                 <label class="field">{ BODY.say(lang) }<textarea required=true rows="4" maxlength="2000" value={typed[1].clone()} ref={body} /></label>
+                <p role="status">{ warning }</p>
                 <button type="submit">{ ADD.say(lang) }</button>
             </form>
         </details>
