@@ -1,6 +1,6 @@
 // A run of the Playground becomes a lesson. src/page/sections/code/run_lesson/tests.rs checks such lessons in all arenas.
 import { after, before, test } from "node:test";
-import { assertAccessible, editorIn, expect, start } from "./harness.mjs";
+import { assertAccessible, expect, start } from "./harness.mjs";
 import { goTo, headlineIs, setSwitch, sheet, walk } from "./visitor.mjs";
 
 let site;
@@ -32,9 +32,9 @@ test("a hand-made incident and its fix become a presented lesson, without typing
   await expect(button(page, MAKE)).toBeInViewport({ ratio: 1 });
   await assertAccessible(page, "a run that can become a lesson");
   await button(page, MAKE).click();
-  await button(page, "Keep and present").click();
+  await button(page, "Present").click();
   await expect(page).toHaveURL(/present.*#teach\/own-/);
-  for (const words of [/worker-a .*for 40.s/, "What comes of this?", "The result: order charged twice", "Under the same faults: Order 42 charged once"]) {
+  for (const words of [/worker-a .*for 40.s/, "How does this end?", "The result: order charged twice", "Under the same faults: Order 42 charged once"]) {
     await expect(async () => {
       await page.keyboard.press("PageDown");
       await expect(page.locator(".story")).toContainText(words, { timeout: 1000 });
@@ -49,7 +49,8 @@ test("Teach offers the Playground's run, also one in SQL", async () => {
   await page.locator(".board.bad").waitFor();
   await goTo(page, "teach");
   await button(page, "Make a lesson of your Playground run").click();
-  await expect.poll(() => editorIn(page).text()).toMatch(/^title .*an incident\nzh .*\nright wallet overdrawn\n/s);
+  const slides = page.getByRole("navigation", { name: "Slides" });
+  await expect(slides).toContainText(/Our setup: two servers.*How does this end\?.*wallet overdrawn.*Why: .*The fix: /s);
   await close();
 });
 

@@ -69,15 +69,21 @@ impl RunTextAsk {
         json::read(answer)
     }
 
-    /// Creates the request for a lesson in both languages. `run` must be at its last step.
-    pub fn lesson(run: Shown, law: &str, fixed: String, taken_titles: Vec<String>) -> RunTextAsk {
+    /// Creates the request for a talk about a run. `run` must be at its last step.
+    pub fn lesson(
+        lang: Lang,
+        run: Shown,
+        law: &str,
+        fixed: String,
+        taken_titles: Vec<String>,
+    ) -> RunTextAsk {
         let setup = Script::parse(&run.script).ok().map(|script| script.setup);
         RunTextAsk {
             topic: Topic::Lesson,
             declarations: Declarations::of(&Vec::from_iter(&setup)),
             fixed,
             taken_titles,
-            ..RunTextAsk::advice(Lang::En, run, law)
+            ..RunTextAsk::advice(lang, run, law)
         }
     }
 
@@ -103,7 +109,14 @@ impl RunTextAsk {
             return faultline_engine::judge::advice(self.lang, &run, law).join(" ");
         }
         let chosen = Script::parse(&self.fixed).ok().map(|script| script.setup);
-        crate::run_lesson::write(&run, law, chosen.as_ref(), &self.taken_titles, &self.declarations)
-            .unwrap_or_default()
+        crate::run_lesson::write(
+            self.lang,
+            &run,
+            law,
+            chosen.as_ref(),
+            &self.taken_titles,
+            &self.declarations,
+        )
+        .unwrap_or_default()
     }
 }

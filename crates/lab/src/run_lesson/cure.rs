@@ -4,12 +4,13 @@
 use faultline_engine::catalog::Setup;
 use faultline_engine::explain::cures::with_settings;
 use faultline_engine::script::{Change, Cure, Fix, Lined, Part, Performance};
-use faultline_engine::words::{Lang, Text};
+use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{Move, RunFault, Script, Timeline, Until};
 use faultline_kernel::text::fill;
 use faultline_lessons::mistakes::{self, MistakeFixes};
 use faultline_pictures::explanation::Explanation;
 use faultline_protocols::ledger::Law;
+use faultline_protocols::settings::Setting;
 
 use super::part;
 use super::stops::event_at;
@@ -18,6 +19,7 @@ use crate::rivals::RunOutcome;
 use crate::weak_spots::words::differences;
 
 const THE_FIX: Text = Text::new("The fix: {}.", "修复方案：{}。");
+const SET_TO: Text = Text::new("set “{}” to “{}”", "把“{}”设为“{}”");
 const SAME_FAULTS: Text = Text::new("Under the same faults: {}.", "同样的故障下：{}。");
 const SAME_REQUESTS: Text = Text::new("With the same requests: {}.", "同样的请求下：{}。");
 const NOT_SEARCHED: Text = Text::new(
@@ -41,6 +43,7 @@ struct ConfirmedFix {
 /// Adds a cure: the `chosen` setup, or else the best of the `listed` fixes, or else the correction of all mistakes.
 /// A fix that the search refutes is never taught, even if it passes the replay.
 pub(super) fn with_cure(
+    lang: Lang,
     lesson: &Script,
     law: Law,
     listed: Option<&MistakeFixes>,
@@ -73,7 +76,7 @@ pub(super) fn with_cure(
         confirmed(leading_to(&with_settings(setup, &Vec::from_iter(cures))))
     };
     let found = chosen.map(leading_to).and_then(confirmed).or_else(best_listed).or_else(flawless);
-    found.map(ConfirmedFix::taught)
+    found.map(|fix| fix.taught(lang))
 }
 
 impl ConfirmedFix {
@@ -81,40 +84,67 @@ impl ConfirmedFix {
         self.verdict.as_ref().map_or(FixStanding::Undecided, FixVerdict::standing)
     }
 
-    /// Adds the parts of the cured run: the fix, the step at which it takes effect, the outcome and the verdict.
-    fn taught(self) -> Script {
+    /// Adds the parts of the cured run: the fix, the step at which it takes effect, and the outcome.
+    fn taught(self, lang: Lang) -> Script {
         let ConfirmedFix { fix, mut script, run, verdict } = self;
-        let title = |lang| match fix.title.say(lang) {
-            "" => differences(lang, run.setup(), &script.setup).join(" · "),
-            title => title.to_owned(),
-        };
-        let mut parts = vec![part(0, |lang| {
-            joined(lang, &[&fill(THE_FIX.say(lang), &[title(lang)]), fix.because.say(lang)])
-        })];
+        let mut told = vec![part(0, &announced(lang, &fix, run.setup(), &script.setup))];
         let mut moves = Vec::new();
-        if let [Some(english), Some(chinese)] =
-            Lang::ALL.map(|lang| Explanation::of_harmless(&run, lang))
-            && english.has_cause
-            && let Some(event) = english.sentences.last().and_then(|it| event_at(&run, it.step))
+        // A reason that only names a setting adds nothing to the fix.
+        if let Some(why) = Explanation::of_harmless(&run, lang)
+            && why.has_cause
+            && !run
+                .setup()
+                .settings
+                .iter()
+                .any(|set| why.headline.contains(&narrate::setting(lang, &set)))
+            && let Some(event) = why.sentences.last().and_then(|last| event_at(&run, last.step))
         {
             moves.push(Move::Play(Until::Happens(event)));
-            let why = |lang| if lang == Lang::Zh { &chinese } else { &english };
-            parts.push(part(1, |lang| why(lang).headline.clone()));
+            told.push(part(moves.len(), &why.headline));
         }
         moves.push(Move::Play(Until::Quiet));
         let same = if RunFault::all(&run).is_empty() { SAME_REQUESTS } else { SAME_FAULTS };
-        let outcome = |lang| fill(same.say(lang), &[RunOutcome::of(lang, &run).line()]);
-        parts.push(part(moves.len(), outcome));
-        parts.push(part(moves.len(), |lang| match &verdict {
-            Some(it) => joined(lang, &[it.headline(lang), &it.remarks(lang)]),
-            None => NOT_SEARCHED.say(lang).into(),
-        }));
-        script.task.parts.extend(parts.into_iter().map(|part| Part { cured: true, ..part }));
+        let outcome = fill(same.say(lang), &[RunOutcome::of(lang, &run).line()]);
+        // The audience has to hear a condition. The rest of the verdict is for the speaker.
+        let (condition, note) = match &verdict {
+            Some(verdict) if verdict.is_conditional() => {
+                (verdict.headline(lang), verdict.remarks(lang))
+            }
+            Some(verdict) => ("", joined(lang, &[verdict.headline(lang), &verdict.remarks(lang)])),
+            None => ("", NOT_SEARCHED.say(lang).into()),
+        };
+        let mut last = part(moves.len(), &joined(lang, &[&outcome, condition]));
+        last.notes.extend((!note.is_empty()).then(|| note.as_str().into()));
+        told.push(last);
+        script.task.parts.extend(told.into_iter().map(|part| Part { cured: true, ..part }));
         if let Some(cure) = &mut script.task.cure {
             cure.moves = moves.into_iter().map(|what| Lined { line: 0, what }).collect();
         }
         script
     }
+}
+
+/// Names the fix that leads from the setup `broken` to `fixed`.
+fn announced(lang: Lang, fix: &Fix, fixed: &Setup, broken: &Setup) -> String {
+    let title = fix.title.say(lang);
+    let changed = Vec::from_iter(
+        fixed.settings.iter().filter(|set| broken.settings.get(set.name) != Some(set.value)),
+    );
+    let is_label =
+        title.is_empty() || changed.iter().any(|set| narrate::setting(lang, set) == title);
+    if !is_label {
+        return fill(THE_FIX.say(lang), &[title]);
+    }
+    // A setting's label is no sentence, and does not say what the setting does.
+    let set_to = |set: &Setting| {
+        fill(SET_TO.say(lang), &[set.title.say(lang), &narrate::value(lang, &set.value)])
+    };
+    let changes = match std::ptr::eq(fixed.entry, broken.entry) {
+        true => Vec::from_iter(changed.iter().map(set_to)),
+        false => differences(lang, fixed, broken),
+    };
+    let named = fill(THE_FIX.say(lang), &[narrate::list(lang, &changes)]);
+    joined(lang, &[&named, fix.because.say(lang)])
 }
 
 fn joined(lang: Lang, sentences: &[&str]) -> String {

@@ -1,27 +1,17 @@
-//! "Make a lesson of this run": finds the incident, and opens the script that the worker writes about it.
+//! "Make a lesson of this run": finds the incident, and asks the worker for a talk about it.
 
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
 
 use faultline_engine::explain::weak_spots::MOST_PLAYED;
-use faultline_engine::words::Text;
+use faultline_engine::words::Lang;
 use faultline_engine::{RunFault, Script, Timeline};
 use faultline_lab::Shown;
 use faultline_lab::run_text::RunTextAsk;
 
-use super::YourCode;
-use super::answer::Opened;
-use crate::page::base::notice::Notice;
-use crate::page::base::section::Editor;
 use crate::page::player::run::Run;
 use crate::page::player::scripts;
-use crate::page::sections::SectionCx;
-
-const NO_LESSON: Text = Text::new(
-    "No lesson could be made. Play the run to its end: a lesson needs damage that is still there.",
-    "没能生成课程。请先把这次运行播放到结尾：结束时仍有问题，才能做成一课。",
-);
 
 fn has_damage(run: &Timeline) -> bool {
     run.index().standing_breaks(run.len()).next().is_some()
@@ -40,7 +30,7 @@ fn before_change_of_setup(run: &Run) -> Option<Run> {
 /// Builds the request for the lesson of a run, or of the damaged run that the user has just fixed. `kept` has the ids of
 /// the user's own lessons.
 #[inline(never)]
-fn lesson_ask(run: &Run, kept: &[&str]) -> Option<RunTextAsk> {
+fn lesson_ask(lang: Lang, run: &Run, kept: &[&str]) -> Option<RunTextAsk> {
     let before = before_change_of_setup(run);
     let (damaged, fixed) = if !has_damage(&run.look()) {
         (before.as_ref()?, Some(run))
@@ -57,19 +47,6 @@ fn lesson_ask(run: &Run, kept: &[&str]) -> Option<RunTextAsk> {
         Shown { title: String::new(), script: scripts::whole(&whole), step: whole.len() as u32 };
     let fixed = fixed.map(|run| scripts::whole(&run.look())).unwrap_or_default();
     let titles =
-        kept.iter().filter_map(|id| Some(faultline_lessons::find(id)?.script.title.own.clone()));
-    Some(RunTextAsk::lesson(shown, law.name, fixed, titles.collect()))
-}
-
-impl YourCode {
-    /// Opens a generated lesson, and keeps what was typed.
-    pub(super) fn open_lesson_of_run(&mut self, cx: &mut SectionCx, text: String) {
-        let Ok(opened) = Opened::new(Editor::Script, cx.lang(), &text, &[]) else {
-            let notice = Notice::Plain(NO_LESSON.say(cx.lang()).into());
-            return cx.notify(notice);
-        };
-        self.show_editor(cx);
-        self.copy_in(cx, text);
-        self.answer_beside(cx, opened);
-    }
+        kept.iter().filter_map(|id| Some(faultline_lessons::find(id)?.title(lang).to_owned()));
+    Some(RunTextAsk::lesson(lang, shown, law.name, fixed, titles.collect()))
 }

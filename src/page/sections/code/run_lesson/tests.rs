@@ -1,18 +1,22 @@
-use faultline_engine::catalog;
-use faultline_engine::words::Lang;
+use std::sync::Arc;
+
+use faultline_engine::catalog::{self, Entry};
+use faultline_engine::script::{Question, Show};
+use faultline_engine::words::Text;
+use faultline_kernel::text::is_chinese;
 use faultline_lab::Runner;
-use faultline_lessons::LessonState;
+use faultline_lessons::{Asked, Lesson, LessonState, Revealed};
 use faultline_pictures::explanation::Explanation;
+use faultline_pictures::slide_fit::SlideWords;
 use faultline_protocols::ARENAS;
-use faultline_tiers::sweep;
+use faultline_tiers::{by_tier, sweep};
 
 use super::*;
-use crate::page::base::choices::DisplayMode;
 use crate::page::base::route::protocol_id;
 use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::player::free_play::stories;
 use crate::page::player::untested;
-use crate::page::sections::code::CodeMessage;
+use crate::page::sections::teach::TeachMessage;
 use crate::page::shell::state::State;
 
 const PAUSE: &str = "run lock/redis\nset fencing off\nat 0s submit order 42\nplay 6 steps\npause worker-a 40s\nplay until quiet";
@@ -21,72 +25,165 @@ fn played(script: &str) -> Run {
     Run::new(Script::parse(script).unwrap().play().timeline)
 }
 
+fn talk_in(lang: Lang, run: &Run, kept: &[&str]) -> String {
+    Runner::default().ask(&lesson_ask(lang, run, kept).unwrap().write()).unwrap()
+}
+
 fn lesson_of(run: &Run, kept: &[&str]) -> String {
-    Runner::default().ask(&lesson_ask(run, kept).unwrap().write()).unwrap()
+    talk_in(Lang::En, run, kept)
 }
 
-/// Checks the lesson of a run against that run, and tells whether it has a cure.
-fn assert_true_lesson(run: &Run) -> bool {
-    let (text, mut whole) = (lesson_of(run, &[]), run.look().clone());
-    println!("{text}");
-    whole.play_out_within(MOST_PLAYED);
-    let (law, damage) = whole.headline_law().unwrap();
-    let (mut opened, unmet) = scripts::open(Lang::En, &text).unwrap();
-    assert_eq!(unmet, []);
-    let has_cure = opened.teach(|lesson_state| {
-        assert_tells_why(lesson_state, &whole);
-        let lesson = lesson_state.lesson().clone();
-        let (script, first) = (&lesson.script, lesson.script.play());
-        let parts = &script.task.parts;
-        let asks = parts.iter().position(|part| part.question.is_some()).unwrap();
-        assert!(first.stops[parts[asks].after] < damage as usize);
-        assert_eq!(first.stops[parts[asks + 1].after], damage as usize);
-        let choices = &parts[asks].question.as_ref().unwrap().choices;
-        assert!(choices.len() > 1 && choices.iter().filter(|one| one.is_right).count() == 1);
-        for choice in choices {
-            let is_named =
-                |law| whole.as_it_stands(law).breach.en.eq_ignore_ascii_case(&choice.text.own);
-            assert_eq!(choice.is_right, is_named(law));
-            assert_eq!(choice.is_right, whole.broken().iter().any(|(law, _)| is_named(*law)));
-        }
-        let Some(cured) = script.cured() else { return false };
-        let cured = cured.play().timeline;
-        assert!(cured.broken().is_empty() && text.contains("\nreplay faults\n"));
-        assert_eq!(RunFault::missing(&whole, &cured), []);
-        assert!(untested::in_script(Lang::En, &lesson).is_empty());
-        true
-    });
-    has_cure.expect("it opens as a lesson")
+/// A generated talk, beside the run that it is about.
+struct Talk {
+    lang: Lang,
+    text: String,
+    lesson: Arc<Lesson>,
+    run: Timeline,
 }
 
-fn assert_tells_why(lesson_state: &mut LessonState, run: &Timeline) {
-    for lang in [Lang::En, Lang::Zh] {
-        let why = Explanation::of_law(run, run.headline_law().unwrap().0, lang).unwrap();
-        for (number, sentence) in (2..).zip(why.sentences) {
+impl Talk {
+    /// Generates a run's talk, and checks all that a talk promises.
+    fn checked(lang: Lang, run: &Run) -> Talk {
+        let (text, mut run) = (talk_in(lang, run, &[]), run.look().clone());
+        println!("{text}");
+        run.play_out_within(MOST_PLAYED);
+        assert_eq!(scripts::open(lang, &text).unwrap().1, []);
+        let talk = Talk { lang, lesson: Arc::new(scripts::read(lang, &text).unwrap()), text, run };
+        talk.says_each_sentence_once_in_one_language();
+        talk.goes_from_the_setup_to_why();
+        talk.asks_while_the_end_is_open();
+        talk.fits_its_slides();
+        talk.cures_the_same_faults();
+        talk
+    }
+
+    fn slides(&self, visit: &mut dyn FnMut(&LessonState)) {
+        let mut lesson_state = LessonState::new(Arc::clone(&self.lesson)).unwrap();
+        for number in 1..=lesson_state.count() {
             lesson_state.turn_to(number);
             lesson_state.arrive();
-            assert_eq!(lesson_state.key(lang, false), sentence.text);
-            assert_eq!(lesson_state.position(), sentence.step);
-            assert_eq!(
-                lesson_state.timeline().fingerprint(),
-                run.until(sentence.step).fingerprint()
-            );
+            visit(&lesson_state);
         }
+    }
+
+    /// Returns the index of the part that asks, and its question.
+    fn question(&self) -> (usize, &Question) {
+        let mut parts = self.lesson.script.task.parts.iter().enumerate();
+        parts.find_map(|(at, part)| Some((at, part.question.as_ref()?))).unwrap()
+    }
+
+    fn says_each_sentence_once_in_one_language(&self) {
+        for word in ["zh", "en", "slide", "teaser"] {
+            assert!(!self.text.contains(&format!("\n{word} ")), "{word}");
+        }
+        let mut said = vec![self.lesson.title(self.lang).to_owned()];
+        self.slides(&mut |slide| {
+            let sentence = slide.key(self.lang, false).to_owned();
+            assert_eq!(slide.text(self.lang), [&sentence], "the projector shows all of it");
+            assert!(!said.contains(&sentence), "{sentence}");
+            said.push(sentence);
+        });
+        for sentence in said {
+            assert_eq!(sentence.contains(is_chinese), self.lang == Lang::Zh, "{sentence}");
+        }
+    }
+
+    fn goes_from_the_setup_to_why(&self) {
+        let (law, damage) = self.run.headline_law().unwrap();
+        let why = Explanation::of_law(&self.run, law, self.lang).unwrap();
+        let mut has_explained = false;
+        self.slides(&mut |slide| {
+            let (sentence, step) = (slide.key(self.lang, false), slide.position());
+            if slide.number() == 1 {
+                let setup = Text::new("Our setup: ", "我们的系统：").say(self.lang);
+                assert!(step == 0 && sentence.starts_with(setup) && !sentence.contains('·'));
+            } else if slide.show() == Show::Why {
+                assert_eq!(step, damage as usize);
+                has_explained = true;
+            } else if !has_explained {
+                let mut told = why.sentences.iter();
+                let is_told = told.any(|told| told.step == step && told.text.contains(sentence));
+                assert!(is_told || slide.number() == 2 && step < why.sentences[0].step);
+                assert_eq!(slide.timeline().fingerprint(), self.run.until(step).fingerprint());
+            }
+        });
+        assert!(has_explained);
+    }
+
+    fn asks_while_the_end_is_open(&self) {
+        let (law, damage) = self.run.headline_law().unwrap();
+        let (asks, question) = self.question();
+        let breach = |law| self.run.as_it_stands(law).breach.say(self.lang);
+        assert!(question.choices.len() > 1);
+        assert_eq!(question.choices.iter().filter(|choice| choice.is_right).count(), 1);
+        for choice in &question.choices {
+            let is_named = |law| breach(law) == choice.text.own;
+            assert_eq!(choice.is_right, is_named(law));
+            assert_eq!(choice.is_right, self.run.broken().iter().any(|(law, _)| is_named(*law)));
+        }
+        let mut before = [self.lesson.title(self.lang), &question.premise.own].concat();
+        self.slides(&mut |slide| {
+            if slide.number() <= asks + 1 {
+                before += slide.key(self.lang, false);
+                assert!(slide.position() < damage as usize && !slide.shows_its_damage());
+                assert_eq!(self.run.first_damage(slide.position()), None);
+            }
+        });
+        assert!(!before.contains(breach(law)) && !self.lesson.has_cover(), "{before}");
+    }
+
+    fn fits_its_slides(&self) {
+        self.slides(&mut |slide| {
+            let (sentence, beside_code) =
+                (slide.key(self.lang, false), matches!(slide.show(), Show::Code(_)));
+            assert!(!sentence.ends_with('…'), "{sentence}");
+            assert!(SlideWords::Sentence { text: sentence, beside_code }.fits(), "{sentence}");
+            if let Some(Asked { text, choices, .. }) = slide.question(self.lang) {
+                let choices = &Vec::from_iter(choices.iter().map(String::as_str));
+                let sentence = slide.key(self.lang, true);
+                let asks = SlideWords::Question { sentence, question: &text, choices, beside_code };
+                assert!(asks.fits(), "{asks:?}");
+            }
+            if let Some(Revealed { question, truth, why, .. }) = &slide.answer(self.lang) {
+                let answers = SlideWords::Answer {
+                    question,
+                    right: truth,
+                    because: why,
+                    sentence,
+                    beside_code,
+                };
+                assert!(answers.fits(), "{answers:?}");
+            }
+        });
+    }
+
+    fn cures_the_same_faults(&self) {
+        let Some(cured) = self.lesson.script.cured() else { return };
+        let cured = cured.play().timeline;
+        assert!(cured.broken().is_empty() && self.text.contains("\nreplay faults\n"));
+        assert_eq!(RunFault::missing(&self.run, &cured), []);
+        assert!(untested::in_script(self.lang, &self.lesson).is_empty());
     }
 }
 
+/// Lists the damaged runs that a protocol's suggestions lead to.
+fn classic_failures(entry: &'static Entry) -> impl Iterator<Item = Run> {
+    (0..stories::suggestions(entry).count()).filter_map(move |nth| {
+        let mut state = State::new(Lang::En, true);
+        state.send(FreePlayMessage::OpenProtocol(protocol_id(entry)));
+        state.send(FreePlayMessage::Approach(nth));
+        Some(state.run().clone()).filter(|run| has_damage(&run.look()))
+    })
+}
+
 #[test]
-fn the_suggested_failures_of_every_arena_become_true_lessons() {
+fn the_classic_failures_of_every_arena_become_talks_that_need_no_repair() {
     for arena in sweep(ARENAS) {
+        let entries = sweep(catalog::all().filter(|entry| entry.arena.id == arena.id));
         let mut cures = 0;
-        for entry in sweep(catalog::all().filter(|entry| entry.arena.id == arena.id)) {
-            for nth in 0..stories::suggestions(entry).count() {
-                let mut state = State::new(Lang::En, true);
-                state.send(FreePlayMessage::OpenProtocol(protocol_id(entry)));
-                state.send(FreePlayMessage::Approach(nth));
-                if has_damage(&state.run().look()) {
-                    cures += usize::from(assert_true_lesson(state.run()));
-                }
+        for run in entries.into_iter().flat_map(classic_failures) {
+            for lang in Lang::ALL.into_iter().take(by_tier(1, usize::MAX)) {
+                cures += usize::from(Talk::checked(lang, &run).lesson.script.task.cure.is_some());
             }
         }
         assert!(cures > 0, "{}", arena.id);
@@ -94,10 +191,46 @@ fn the_suggested_failures_of_every_arena_become_true_lessons() {
 }
 
 #[test]
-fn runs_whose_faults_are_rules_become_true_lessons() {
+fn runs_whose_faults_are_rules_become_such_talks_too() {
     for closing in sweep(faultline_lessons::LESSONS.iter().filter_map(|lesson| lesson.closing())) {
-        assert_true_lesson(&Run::new(closing.solution.play().timeline));
+        Talk::checked(Lang::En, &Run::new(closing.solution.play().timeline));
     }
+}
+
+#[test]
+fn the_place_of_the_right_choice_depends_on_the_run_alone() {
+    let place = |lang, script: &str| {
+        let talk = Script::parse(&talk_in(lang, &played(script), &[])).unwrap();
+        let question = talk.task.parts.into_iter().find_map(|part| part.question).unwrap();
+        question.choices.iter().position(|choice| choice.is_right)
+    };
+    assert_eq!(place(Lang::En, PAUSE), place(Lang::Zh, PAUSE));
+    let others =
+        (31..36).map(|lease| PAUSE.replace("\nat ", &format!("\nset lease {lease}s\nat ")));
+    assert!(others.into_iter().any(|other| place(Lang::En, &other) != place(Lang::En, PAUSE)));
+}
+
+#[test]
+fn a_talk_keeps_the_runs_own_names_and_they_can_still_be_changed() {
+    let named = PAUSE.replace("\nat ", "\nname worker-a pay-7f9c\nname bank card-api\nat ");
+    for lang in Lang::ALL {
+        let talk = Talk::checked(lang, &played(&named));
+        let mut said = String::new();
+        talk.slides(&mut |slide| said += slide.key(lang, false));
+        assert!(
+            said.contains("pay-7f9c") && said.contains("card-api") && !said.contains("worker-a")
+        );
+        assert_eq!(talk.text.matches("pay-7f9c").count(), 1, "only its `name` line has it");
+    }
+}
+
+#[test]
+fn a_fault_that_does_the_damage_at_once_is_announced_by_the_question() {
+    let popped = "run queue/redis-list\nat 0s submit top-ups\n\
+                  when worker-a takes crash worker-a 1s\nplay until quiet";
+    let talk = Talk::checked(Lang::En, &played(popped));
+    assert!(talk.question().1.premise.own.starts_with("Next: worker-a crashes"), "{}", talk.text);
+    assert_eq!(talk.text.matches("worker-a crashes").count(), 1);
 }
 
 #[test]
@@ -113,7 +246,7 @@ fn the_users_own_fix_is_the_cure_only_if_it_survives_the_same_fault() {
     assert_eq!(cure(with("lease 60s")), "cure set key per-order");
     // This run is harmless only because its pause is shorter.
     assert_eq!(cure(with("lease 10s").replace("40s", "1s")), "cure set key per-order");
-    assert!(lesson_ask(&played(&with("key per-order")), &[]).is_none());
+    assert!(lesson_ask(Lang::En, &played(&with("key per-order")), &[]).is_none());
 }
 
 #[test]
@@ -123,7 +256,7 @@ fn the_cure_is_the_best_fix_and_the_lesson_ends_on_its_verdict() {
     let lesson = lesson_of(&played(blocked), &[]);
     for said in [
         "for good",
-        "say[why]",
+        "\nshow why\n",
         "cure run commit/paxos-commit",
         "Holds: the search cannot break it.",
     ] {
@@ -137,19 +270,14 @@ fn the_cure_is_the_best_fix_and_the_lesson_ends_on_its_verdict() {
 }
 
 #[test]
-fn a_new_lesson_loses_neither_a_draft_nor_a_kept_lesson() {
+fn a_second_talk_gets_its_own_title_and_replaces_nothing() {
     let mut state = State::new(Lang::En, true);
-    state.send(CodeMessage::Write(Editor::Script, Some("title Half done".into())));
-    for script in [PAUSE.into(), PAUSE.replace("40s", "50s")] {
-        let text = lesson_of(&played(&script), &state.cx.progress.own_lessons);
-        state.send(CodeMessage::OpenLesson(text.clone()));
-        assert_eq!(state.editor_shown().unwrap().text(Lang::En), text);
-        state.send(CodeMessage::Present);
-        assert!(state.cx.window.mode == DisplayMode::Presented);
-        assert_eq!(state.run().lesson_state().unwrap().lesson().source, text);
+    for _ in 0..2 {
+        state.send(TeachMessage::Write(lesson_of(&played(PAUSE), &state.cx.progress.own_lessons)));
     }
-    assert_eq!(state.cx.progress.own_lessons.len(), 2);
-    assert_eq!(state.code[Editor::Script as usize].offers(Lang::En)[0].own_line, "title Half done");
+    let kept = state.cx.progress.own_lessons.iter().filter_map(|id| faultline_lessons::find(id));
+    let titles = Vec::from_iter(kept.map(|talk| talk.title(Lang::En)));
+    assert_eq!(titles, ["Redis lock: an incident", "Redis lock: an incident (2)"]);
 }
 
 #[test]
