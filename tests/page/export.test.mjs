@@ -165,7 +165,8 @@ test("a course prints as slides, one a page, with their pictures", async () => {
   await page.locator("#handout").waitFor({ state: "attached" });
 
   const slides = (css) => page.locator(`#handout .deck > ${css}`).allTextContents();
-  assert.deepEqual(await slides(":has(.slide-stripe)"), ["Shipped twice", TITLE]);
+  const titles = await page.locator("#handout .slide-picture:has(.slide-stripe)").evaluateAll((all) => all.map((slide) => slide.ariaLabel));
+  assert.deepEqual(titles, ["Shipped twice", TITLE]);
   const withCode = await slides(":has(.stage-drawing):has(.slide-code)");
   assert(withCode.at(-1).includes("Both <u>calls</u>") && withCode.at(-1).includes(MEMO));
   assert.equal((await slides(":has(.diagram-headline)")).length, 1);

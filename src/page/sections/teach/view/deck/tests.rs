@@ -113,7 +113,7 @@ fn a_long_text_shrinks_to_its_slide_and_stays_text() {
 
 #[test]
 fn a_built_in_lesson_has_its_recap_and_its_fixes() {
-    let slides = slides_of(find("the-lock-that-expired").unwrap(), Lang::Zh).unwrap();
+    let slides = slides_of(find("double-spend").unwrap(), Lang::Zh).unwrap();
     let recap = slides.iter().position(|slide| slide.kind == SlideKind::Recap).unwrap();
     assert!(markup(&slides[recap], true).contains("diagram-headline"));
     let fixes = slides[recap + 1].question.as_ref().unwrap();
