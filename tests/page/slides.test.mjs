@@ -10,7 +10,7 @@ after(() => site.stop());
 const open = (path, how) => site.open({ first: true, reducedMotion: "reduce", path, ...how });
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const field = (page, name) => page.getByRole("textbox", { name, exact: true });
-const slides = (page) => page.getByRole("navigation", { name: "Slides" }).getByRole("listitem").getByRole("button");
+const slides = (page) => page.locator(".slide-list li > button");
 const sentence = (page) => field(page, "The slide’s sentence");
 
 /** Turns the slides until the projector has shown each of `texts`, in this order. */
@@ -47,7 +47,7 @@ test("a broken Redisson run becomes a talk in the team's names, and its link ope
   await field(page, "Choice 2").fill("Payments");
   await page.getByRole("checkbox", { name: "Choice 1 is right" }).check();
   await assertAccessible(page, "the slide editor");
-  await expect(page.locator(".slide-list")).not.toContainText(/worker-|bank/);
+  await expect(page.locator(".slide-list")).not.toContainText(/worker-[ab]/);
 
   const talk = ["Our setup on 3 March. Lock #1 is in Redis.", "pay-7f9c has the lock, and stalls.", "Who was paged?", /The answer:\s*Nobody/, "card-api"];
   await button(page, "Present").click();

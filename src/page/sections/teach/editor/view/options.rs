@@ -20,10 +20,6 @@ const SHOWS: Text = Text::new("Shows", "画面");
 const CODE: Text = Text::new("Code", "代码");
 const ONLY_TEXT: Text = Text::new("Text", "纯文字");
 const COMPARISON: Text = Text::new("Before and after", "修复前后");
-const COMPARES: Text = Text::new(
-    "When you present, this slide shows the run without and with the fix, side by side.",
-    "演示时，这一页会并排显示修复前和修复后的运行。",
-);
 const VIEW: Text = Text::new("A machine’s view", "某台机器的视角");
 const VIEW_OF: Text = Text::new("{}’s view", "{} 的视角");
 const NO_DAMAGE: Text =
@@ -75,7 +71,6 @@ pub(super) fn SlideOptions(SlideOptionsProps { open }: &SlideOptionsProps) -> Ht
                 if notes == 0 { <button type="button" class="link" onclick={take_note}>{ NOTE.say(lang) }</button> }
                 <button type="button" class="link" onclick={remove}>{ REMOVE.say(lang) }</button>
             </div>
-            if open.facts.compares == Some(true) { <p class="gloss">{ COMPARES.say(lang) }</p> }
             if open.asks { { labelled(Field::Reason, REASON, false) } }
             <>{ for (0..notes).map(|nth| labelled(Field::Note(nth), NOTE, *takes_note)) }</>
             if shows_more { { labelled(Field::Text, MORE, false) } }
