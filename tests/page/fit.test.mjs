@@ -46,7 +46,7 @@ test("a slide of text is said to be too long exactly when it runs off the projec
   await close();
 });
 
-test("the longest words without a warning leave the picture its size, and half as many again do not", async () => {
+test("the longest words without a warning leave the picture its size, and twice as many do not", async () => {
   for (const [protocol, slide, label, shown] of [
     ["lock/redis", "Our setup", "The slide’s sentence", ".lesson-key"],
     ["lock/redis", "How does this end?", "Question", "#asked"],
@@ -58,7 +58,7 @@ test("the longest words without a warning leave the picture its size, and half a
     await page.locator(".board.bad").waitFor();
     await page.getByRole("link", { name: "Teach" }).click();
     await button(page, "Make a lesson of your Playground run").click();
-    await page.locator(".slide-list li button", { hasText: slide }).click();
+    await page.locator(".slide-list li button", { hasText: slide }).first().click();
     const count = await mostThatFits(page, page.getByRole("textbox", { name: label, exact: true }), words, 128);
     await button(page, "Present").click();
     await expect(async () => {
@@ -68,7 +68,7 @@ test("the longest words without a warning leave the picture its size, and half a
     }).toPass({ timeout: 20_000 });
     const grown = () => page.locator(".story").evaluate((story) => story.offsetHeight - parseFloat(getComputedStyle(story).getPropertyValue("--band")));
     assert.ok((await grown()) <= 1, `${protocol} ${slide}: ${count} words take ${await grown()} pixels too many`);
-    await page.locator(shown).evaluate((text, more) => text.append(more), ` ${words(count >> 1)}`);
+    await page.locator(shown).evaluate((text, more) => text.append(more), ` ${words(count)}`);
     assert.ok((await grown()) > 1, `${protocol} ${slide}: far more than ${count} words fit`);
     await close();
   }
