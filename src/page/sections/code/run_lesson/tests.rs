@@ -9,7 +9,7 @@ use faultline_lessons::{Asked, Lesson, LessonState, Revealed};
 use faultline_pictures::explanation::Explanation;
 use faultline_pictures::slide_fit::SlideWords;
 use faultline_protocols::ARENAS;
-use faultline_tiers::{by_tier, sweep};
+use faultline_tiers::sweep;
 
 use super::*;
 use crate::page::base::route::protocol_id;
@@ -177,12 +177,13 @@ fn classic_failures(entry: &'static Entry) -> impl Iterator<Item = Run> {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn the_classic_failures_of_every_arena_become_talks_that_need_no_repair() {
     for arena in sweep(ARENAS) {
         let entries = sweep(catalog::all().filter(|entry| entry.arena.id == arena.id));
         let mut cures = 0;
         for run in entries.into_iter().flat_map(classic_failures) {
-            for lang in Lang::ALL.into_iter().take(by_tier(1, usize::MAX)) {
+            for lang in Lang::ALL {
                 cures += usize::from(Talk::checked(lang, &run).lesson.script.task.cure.is_some());
             }
         }
