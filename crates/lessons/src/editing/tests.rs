@@ -270,7 +270,7 @@ fn any_sequence_of_edits_leaves_a_lesson_that_plays_the_same_runs_and_has_its_co
     for (seed, source) in (0..).zip(sources) {
         let (mut rng, mut lesson) = (Pcg32::seed_from_u64(seed), read(source));
         let before = (comments(&lesson), ends(&lesson), lesson.lesson.fix_it().is_some());
-        for _ in 0..25 {
+        for _ in 0..by_tier(25, 10) {
             let part = rng.random_range(0..lesson.parts().len());
             let edit = random_edit(&mut rng, &lesson, part);
             tried += 1;
