@@ -53,6 +53,7 @@ const LAYERS: &[(&str, &[Layer])] = &[
             ("key_moments", &["faults"]),
             ("explanation", &["faults", "key_moments"]),
             ("typeset", &[]),
+            ("slide_fit", &["typeset"]),
             ("scene", &["breaches", "explanation", "faults", "key_moments", "typeset"]),
             ("stage", &["breaches", "scene", "typeset"]),
             ("own_names_tests", &["explanation", "key_moments", "scene", "stage"]),
