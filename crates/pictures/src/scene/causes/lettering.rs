@@ -112,9 +112,9 @@ impl Causes<'_> {
         let mut texts = mark.texts.clone();
         if let Some(unsent) = record.unsent.first() {
             let not_sent = fill(NOT_SENT.say(plan.lang), &[plan.name(unsent.to)]);
-            let done = record.events.last().map(|event| event.label().say(plan.lang));
-            let both = done.map(|done| format!("{done} · {not_sent}"));
-            let shorter = done.filter(|_| plan.viewer.is_some()).map_or(not_sent, str::to_owned);
+            let done = record.events.last().map(|event| plan.say(event.label()));
+            let both = done.as_ref().map(|done| format!("{done} · {not_sent}"));
+            let shorter = done.filter(|_| plan.viewer.is_some()).unwrap_or(not_sent);
             return both.into_iter().chain([shorter]).collect();
         }
         let kind = KeyMoment::at(self.run, mark.step).map(|moment| moment.kind);
@@ -192,7 +192,7 @@ fn is_retry(plan: &Plan<'_>, step: usize) -> bool {
 fn flags(plan: &Plan<'_>) -> Vec<Flag> {
     let (mut flags, mut placer) = (axis::flags(plan, &[]), Placer::default());
     for flag in flags.iter_mut().rev() {
-        let text = flag.laws[0].breach.say(plan.lang);
+        let text = &plan.say(flag.laws[0].breach);
         let w = width(text, Face::Strong) + 12.0;
         let x = (flag.x - w / 2.0).max(plan.left()).min(plan.right() - w);
         let room = Rect { x, y: 3.0, w, h: 19.0 };
