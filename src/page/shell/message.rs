@@ -233,7 +233,7 @@ impl State {
             PageMessage::EditTwin => {
                 let twin = twin(self.run().look().setup(), self.cx.lang());
                 twin.into_iter()
-                    .for_each(|twin| self.cx.queue(CodeMessage::EditProgram(twin, None)));
+                    .for_each(|twin| self.cx.queue(CodeMessage::EditProgram(twin.into(), None)));
             }
             PageMessage::Undelete(at) => self.cx.undelete(at),
             PageMessage::OpenProgress(text) => {

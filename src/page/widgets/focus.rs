@@ -56,3 +56,10 @@ pub(crate) fn focus_without_scrolling(element: &Element) -> Result<JsValue, JsVa
     Reflect::set(&options, &"preventScroll".into(), &JsValue::TRUE)?;
     Function::from(Reflect::get(element, &"focus".into())?).call1(element, &options)
 }
+
+/// Scrolls as little as is needed to show `element`.
+pub(crate) fn bring_into_sight(element: &Element) {
+    let options = web_sys::ScrollIntoViewOptions::new();
+    options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
+}

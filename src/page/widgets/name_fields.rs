@@ -9,7 +9,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::context::use_lang;
-use super::focus::focus_without_scrolling;
+use super::focus::{bring_into_sight, focus_without_scrolling};
 
 const YOUR_NAMES: Text = Text::new("Your names", "自定义名称");
 const WHERE: Text = Text::new(
@@ -87,6 +87,12 @@ fn NameField(NameFieldProps { all, nth, names, on_change }: &NameFieldProps) -> 
     let (lang, typed, thing) = (use_lang(), use_state(|| None::<String>), &all[*nth]);
     let refusal: Option<NameError> =
         typed.as_ref().and_then(|typed| names.with(all, thing, typed).err());
+    let reason = use_node_ref();
+    use_effect_with((refusal.is_some(), reason.clone()), |(is_refused, reason)| {
+        if let Some(reason) = reason.cast::<web_sys::Element>().filter(|_| *is_refused) {
+            bring_into_sight(&reason);
+        }
+    });
     let value = typed.as_deref().or(names.get(&thing.ours)).unwrap_or_default().to_owned();
     let text = |event: &Event| event.target_unchecked_into::<HtmlInputElement>().value();
     let keep = typed.setter();
@@ -108,7 +114,7 @@ fn NameField(NameFieldProps { all, nth, names, on_change }: &NameFieldProps) -> 
             <label for={id.clone()}>{ label }</label>
             <input id={id.clone()} type="text" autocomplete="off" autocapitalize="off" spellcheck="false" {value} {placeholder}
                 {oninput} {onchange} aria-invalid={refusal.is_some().to_string()} aria-describedby={format!("{id}-refusal")} />
-            <small id={format!("{id}-refusal")} role="status">{ refusal.map(|why| narrate::name_error(lang, &why)) }</small>
+            <small id={format!("{id}-refusal")} role="status" ref={reason}>{ refusal.map(|why| narrate::name_error(lang, &why)) }</small>
         </div>
     }
 }

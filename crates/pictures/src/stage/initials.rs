@@ -25,7 +25,11 @@ pub fn initials(shown: &[String], in_scripts: &[String], kinds: &[Machine]) -> V
         let peers = Vec::from_iter((0..kinds.len()).filter(|peer| kinds[*peer] == *kind));
         let tells_apart = |letter: &dyn Fn(&str) -> String| {
             let letters = Vec::from_iter(peers.iter().map(|peer| letter(&shown[*peer])));
-            let is_new = |(nth, one): (usize, &String)| one != "?" && !letters[..nth].contains(one);
+            let is_new = |(nth, one): (usize, &String)| {
+                // A digit would read as a count, unless it is the machine's number.
+                let is_stray = one.parse::<u8>().is_ok() && !shown[peers[nth]].ends_with(one);
+                one != "?" && !is_stray && !letters[..nth].contains(one)
+            };
             letters.iter().enumerate().all(is_new).then(|| letter(&shown[node]))
         };
         let at = |place: usize| {
@@ -62,7 +66,7 @@ mod tests {
     #[test]
     fn two_machines_of_a_kind_never_share_their_letter() {
         assert_eq!(letters(["worker-a", "worker-b"]), ["A", "B"]);
-        assert_eq!(letters(["pay-7f9c", "pay-2d41"]), ["7", "2"]);
+        assert_eq!(letters(["pay-7f9c", "pay-2d41"]), ["F", "D"]);
         assert_eq!(letters(["pay-01", "pay-02"]), ["1", "2"]);
         assert_eq!(letters(["east pod", "west pod"]), ["E", "W"]);
         assert_eq!(letters(["支付一号", "支付二号"]), ["一", "二"]);

@@ -18,6 +18,7 @@ use super::rule::{Shelf, rule_that_ran};
 use crate::page::player::PlayerMessage;
 use crate::page::player::menu::FIRE_NOW;
 use crate::page::widgets::context::on_click;
+use crate::page::widgets::focus::bring_into_sight;
 
 pub(super) const MACHINES: Text = Text::new("Machines", "机器");
 pub(crate) const SIDE_BY_SIDE: Text = Text::new("All machines, side by side", "并排查看所有机器");
@@ -156,9 +157,7 @@ fn SightOfChange(props: &SightOfChangeProps) -> Html {
         let selector = ".side-by-side .machines .changed";
         let changed = gloo::utils::document().query_selector(selector).ok().flatten();
         if let Some(changed) = step.and(changed) {
-            let options = web_sys::ScrollIntoViewOptions::new();
-            options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-            changed.scroll_into_view_with_scroll_into_view_options(&options);
+            bring_into_sight(&changed);
         }
     });
     Html::default()

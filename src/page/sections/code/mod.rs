@@ -83,7 +83,7 @@ pub enum CodeMessage {
     Watch(Opened),
     LeaveExercise,
     /// Open a setup's program in its editor, for a lesson's Fix it if that is named.
-    EditProgram(Setup, Option<Subject>),
+    EditProgram(Box<Setup>, Option<Subject>),
     /// Go back to the lesson whose Fix it waits for the editor's program, and try this one.
     BringFix(Editor, String),
     DefaultSettings(Editor),

@@ -220,10 +220,10 @@ impl RunScreen {
         let subject = Subject::new(cx.section(), &lesson);
         match self.attempts(cx).and_then(|attempts| attempts.named(OWN)?.program.clone()) {
             Some(program) => cx.queue(CodeMessage::EditProgram(
-                attempts::with_program(twin, &program),
+                Box::new(attempts::with_program(twin, &program)),
                 Some(subject),
             )),
-            None => cx.queue(CodeMessage::EditProgram(twin, Some(subject))),
+            None => cx.queue(CodeMessage::EditProgram(twin.into(), Some(subject))),
         }
     }
 }

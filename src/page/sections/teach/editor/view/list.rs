@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_engine::words::Text;
 use faultline_engine::words::why::WHY;
 use faultline_lessons::editing::{Edit, EditedLesson, Field};
-use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::page::questions::fixes::view::TITLE as FIX_IT;
@@ -13,6 +13,7 @@ use crate::page::sections::lesson::speaker::ANSWER;
 use crate::page::sections::teach::editor::{EditorMessage, SlideId};
 use crate::page::sections::teach::view::deck::{LessonSlide, SlideKind, SlideView};
 use crate::page::widgets::context::{on_click, use_lang};
+use crate::page::widgets::focus::bring_into_sight;
 use crate::page::widgets::prose::prose;
 
 const SLIDES: Text = Text::new("Slides", "幻灯片");
@@ -34,7 +35,7 @@ pub(super) fn SlideList(
     SlideListProps { lesson, slides, shown, can_add }: &SlideListProps,
 ) -> Html {
     let (lang, list) = (use_lang(), use_node_ref());
-    use_effect_with((list.clone(), *shown), |(list, _)| bring_into_sight(list));
+    use_effect_with((list.clone(), *shown), |(list, _)| show_open_slide(list));
     let item = |(number, slide): (usize, &Rc<LessonSlide>)| {
         let (id, part) = ((slide.page, slide.kind), slide.page - 1);
         let asked = slide.question.as_ref().map(|asked| asked.text.clone());
@@ -79,12 +80,10 @@ pub(super) fn SlideList(
     }
 }
 
-fn bring_into_sight(list: &NodeRef) {
+fn show_open_slide(list: &NodeRef) {
     if let Some(Ok(Some(open))) =
         list.cast::<Element>().map(|list| list.query_selector("[aria-current]"))
     {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        open.scroll_into_view_with_scroll_into_view_options(&options);
+        bring_into_sight(&open);
     }
 }

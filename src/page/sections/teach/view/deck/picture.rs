@@ -188,7 +188,8 @@ fn seen(run: &Run, node: NodeId, lang: Lang, area: Rect) -> Html {
     for (nth, sighting) in seen.iter().enumerate().skip(seen.len().saturating_sub(MOST_SEEN)) {
         let times =
             if sighting.times > 1 { format!(" ×{}", sighting.times) } else { String::new() };
-        let text = format!("{}. {} {}{times}", left_out + nth + 1, sighting.silence, sighting.text);
+        let silence = sighting.silence(lang).unwrap_or_default();
+        let text = format!("{}. {silence} {}{times}", left_out + nth + 1, sighting.text);
         let class = if sighting.is_forgotten { "slide-quiet s-struck" } else { "" };
         paragraphs.push(Paragraph::new(&text, 19.0, class));
     }
