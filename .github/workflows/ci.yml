@@ -19,7 +19,7 @@ jobs:
       matrix:
         part: [quick, exhaustive, servers, page]
     runs-on: ubuntu-24.04
-    container: rust:1.95.0-bookworm
+    container: rust:1.100.1-bookworm
     timeout-minutes: 75
     permissions:
       contents: read
@@ -68,7 +68,7 @@ jobs:
   fidelity:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-24.04
-    container: rust:1.95.0-bookworm
+    container: rust:1.100.1-bookworm
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
@@ -104,7 +104,7 @@ jobs:
       matrix:
         include:
           # Debian 11 has glibc 2.31, so the program runs on most systems.
-          - { os: ubuntu-24.04, container: "rust:1.95.0-bullseye", name: linux-x86_64 }
+          - { os: ubuntu-24.04, container: "rust:1.100.1-bullseye", name: linux-x86_64 }
           - { os: macos-15, container: "", name: macos-arm64 }
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}

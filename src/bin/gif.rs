@@ -29,7 +29,7 @@ impl Film {
     /// Appends a canvas's pixels, to be shown for `ms` milliseconds.
     pub fn add(&mut self, rgba: &[u8], ms: u16) {
         let picture: Vec<Colour> =
-            rgba.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2]]).collect();
+            rgba.as_chunks::<4>().0.iter().map(|pixel| [pixel[0], pixel[1], pixel[2]]).collect();
         self.frames.extend(self.difference(&picture));
         if let Some(last) = self.frames.last_mut() {
             last.delay = last.delay.saturating_add(ms / 10);

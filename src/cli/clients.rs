@@ -39,7 +39,7 @@ fn serve_at_most(
 ) -> ! {
     let clients = Arc::new(Mutex::new(Clients::new()));
     let converse = Arc::new(converse);
-    for id in 1.. {
+    for id in 1..=u64::MAX {
         let admitted = listener.accept().and_then(|(stream, _)| {
             stream.set_nodelay(true)?;
             stream.set_read_timeout(Some(patience))?;

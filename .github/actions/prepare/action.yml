@@ -9,7 +9,7 @@ runs:
   steps:
     - uses: actions/setup-node@v7
       with:
-        node-version: 24
+        node-version: 26
     - uses: actions/cache@v6
       with:
         path: ~/.cache/faultline

@@ -76,8 +76,8 @@ fn runs(statement: &Stmt) -> bool {
 fn asks_for_main(test: &Expr) -> bool {
     let Expr::Compare(it) = test else { return false };
     matches!(
-        (&*it.left, &*it.ops, &*it.comparators),
-        (Expr::Name(name), [CmpOp::Eq], [Expr::StringLiteral(text)])
+        it.as_single(),
+        Some((Expr::Name(name), CmpOp::Eq, Expr::StringLiteral(text)))
             if name.id.as_str() == "__name__" && text.value.to_str() == "__main__"
     )
 }

@@ -2,7 +2,7 @@
 
 use ruff_python_ast::{
     BoolOp, ConversionFlag, Expr, ExprBoolOp, ExprCall, ExprCompare, ExprDict, ExprFString,
-    ExprSubscript, FStringPart, InterpolatedStringElement, InterpolatedStringElements, Keyword,
+    ExprSubscript, FStringPartRef, InterpolatedStringElement, InterpolatedStringElements, Keyword,
     Number,
 };
 use ruff_text_size::Ranged;
@@ -146,9 +146,9 @@ impl<'p> Interpreter<'p> {
 
     #[inline(never)]
     fn eval_comparison(&mut self, it: &'p ExprCompare, env: &Env<'p>) -> Run<'p> {
-        let mut left = self.eval_and_hold(&it.left, env)?;
+        let mut left = self.eval_and_hold(it.first_operand(), env)?;
         let mut result = Value::Bool(true);
-        for (op, right) in it.ops.iter().zip(&it.comparators) {
+        for (op, right) in it.ops.iter().zip(it.comparators()) {
             if !self.truth(&result)? {
                 break;
             }
@@ -272,8 +272,8 @@ impl<'p> Interpreter<'p> {
         let mut text = String::new();
         for part in it.value.iter() {
             match part {
-                FStringPart::Literal(literal) => text += literal.as_str(),
-                FStringPart::FString(it) => text += &self.interpolate(&it.elements, env)?,
+                FStringPartRef::Literal(literal) => text += literal.as_str(),
+                FStringPartRef::FString(it) => text += &self.interpolate(&it.elements, env)?,
             }
         }
         self.str(text)

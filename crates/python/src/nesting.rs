@@ -37,7 +37,7 @@ fn is_too_deep(text: &str) -> bool {
             TokenKind::Rpar | TokenKind::Rsqb | TokenKind::Rbrace => {
                 depth = brackets.pop().unwrap_or(0);
             }
-            TokenKind::Name | TokenKind::Int | TokenKind::Float | TokenKind::String => {}
+            TokenKind::Identifier | TokenKind::Int | TokenKind::Float | TokenKind::String => {}
             TokenKind::Comment | TokenKind::NonLogicalNewline => {}
             _ => depth += 1,
         }

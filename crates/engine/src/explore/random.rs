@@ -72,7 +72,7 @@ impl RandomRuns {
         parallel::for_each(threads.len(), threads.iter_mut(), |Thread { memo, steps, found }| {
             let until = memo.effort + SLICE;
             while memo.effort < until && found.is_none() {
-                let next = begun.fetch_update(Relaxed, Relaxed, |it| (it < *runs).then(|| it + 1));
+                let next = begun.try_update(Relaxed, Relaxed, |it| (it < *runs).then(|| it + 1));
                 let Ok(nth) = next else { return };
                 if memo.bytes() > *most_bytes {
                     memo.forget(task);

@@ -106,7 +106,7 @@ impl Visible {
             return None;
         };
         let (money, laws) = rest.split_first_chunk::<4>()?;
-        let laws = laws.chunks_exact(2).map(|law| u16::from_le_bytes([law[0], law[1]]));
+        let laws = laws.as_chunks().0.iter().map(|law| u16::from_le_bytes(*law));
         Some(Visible {
             steps: u32::from_le_bytes([*first, *second, *third, 0]),
             money: u32::from_le_bytes(*money),

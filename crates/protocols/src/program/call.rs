@@ -204,8 +204,11 @@ pub(super) fn start(name: &str, arguments: &[Data]) -> Result<Start, String> {
         }
         ("http", [Data::Str(method), Data::Str(url), body, headers @ ..]) => {
             let text = |data| bytes_of(data).map(String::from_utf8_lossy).unwrap_or_default();
-            let headers =
-                headers.chunks_exact(2).map(|it| (text(&it[0]).into(), text(&it[1]).into()));
+            let headers = headers
+                .as_chunks()
+                .0
+                .iter()
+                .map(|[name, value]| (text(name).into(), text(value).into()));
             http::route(method, url, headers.collect(), bytes_of(body).unwrap_or_default())
         }
         ("is_paid", [order, token]) => bank(order, token, None),

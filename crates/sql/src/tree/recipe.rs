@@ -66,7 +66,7 @@ pub struct Recipe {
 
 impl Recipe {
     pub fn to_bytes(read: &Result<Recipe, Refusal>) -> Vec<u8> {
-        postcard::to_allocvec(read).unwrap_or_default()
+        postcard::to_vec(read).unwrap_or_default()
     }
 
     /// Restores what [`Recipe::to_bytes`] of the same build wrote. The tree is not checked again, so

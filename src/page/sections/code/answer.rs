@@ -26,7 +26,7 @@ use crate::page::sections::learn::repair::checks::{CheckedProgram, Checks};
 pub struct Opened {
     pub(crate) editor: Editor,
     pub(super) text: String,
-    pub(crate) run: Run,
+    pub(crate) run: Box<Run>,
     pub(crate) unmet: Vec<Unmet>,
 }
 
@@ -45,7 +45,7 @@ impl Opened {
             ),
             Editor::Script => scripts::open(lang, text)?,
         };
-        Ok(Opened { editor, text: text.into(), run, unmet })
+        Ok(Opened { editor, text: text.into(), run: run.into(), unmet })
     }
 }
 
@@ -101,7 +101,7 @@ impl YourCode {
             Opened {
                 editor: self.editor,
                 text: self.text(cx.lang()).into(),
-                run,
+                run: run.into(),
                 unmet: Vec::new(),
             },
         );
@@ -111,7 +111,7 @@ impl YourCode {
     /// new program instead.
     pub(super) fn watch(&mut self, cx: &mut SectionCx, opened: &Opened) {
         cx.enter(Section::Code(self.editor));
-        let (player, run) = (&mut self.run_screen.player, opened.run.clone());
+        let (player, run) = (&mut self.run_screen.player, Run::clone(&opened.run));
         let program = |run: &Run| run.look().setup().settings.program_in(Language::Python).cloned();
         let exercise = self.exercise.and_then(|id| cx.runs.get(id)).filter(|old| {
             old.script_to_cure().is_some()

@@ -132,7 +132,7 @@ impl Caching for Leases {
     }
 
     fn fill(&self, key: Key, balance: Cents, lease: Option<u64>) -> Request {
-        let exptime = Some(Flag::Exptime(self.exptime)).filter(|_| self.exptime > 0);
+        let exptime = (self.exptime > 0).then_some(Flag::Exptime(self.exptime));
         // With a lease, the fill is a compare-and-swap, so memcached refuses it if a payment has deleted the key since.
         // A restarted memcached reuses its numbers, so an old lease can become valid again.
         let flags = exptime.into_iter().chain(lease.map(Flag::IfCas)).collect();

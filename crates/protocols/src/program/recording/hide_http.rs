@@ -27,7 +27,7 @@ pub(super) fn request(item: &mut Vec<Data>, placeholders: &mut Placeholders) {
         *url = request.url(url);
         rewrite(body, |body| request.body(body));
     }
-    for header in headers.chunks_exact(2) {
+    for header in headers.as_chunks::<2>().0 {
         if let [Data::Str(name), Data::Str(value)] = header
             && reads_header(name)
         {
