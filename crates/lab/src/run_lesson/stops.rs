@@ -15,6 +15,10 @@ pub(super) fn moves_with_stops(run: &Timeline, steps: &[usize]) -> (Vec<Move>, V
         };
         let span = here + 1..here + count as usize;
         for end in steps.iter().copied().filter(|step| span.contains(step)).chain([span.end]) {
+            // Several parts may stop at one step.
+            if end == here {
+                continue;
+            }
             let until = if end == run.len() && run.is_quiet() && !steps.contains(&end) {
                 Until::Quiet
             } else {
