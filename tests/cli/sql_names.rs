@@ -31,7 +31,10 @@ fn a_booking_is_told_by_its_calls_and_by_the_query_that_finds_a_row() {
         let told = stdout(&with_file(words[0], "names.sql", booking("book(7, 3)"), &words[1..]));
         assert!(told.contains("book(7, 3)") && told.contains("“overbooked”"), "{asked}: {told}");
         assert!(!told.contains("“too_many”"), "{asked}: {told}");
-        let told = told.replace("wallet/sql", "").to_lowercase();
+        // An SVG's font is base64, which spells any short word by chance.
+        let font = told.split("base64,").nth(1).and_then(|rest| rest.split(')').next());
+        let told =
+            told.replace(font.unwrap_or_default(), "").replace("wallet/sql", "").to_lowercase();
         for foreign in ["alice", "pay", "paid", "wallet", "money", "customer", "付款", "用户", "钱"]
         {
             assert!(!told.contains(foreign), "{asked} says {foreign}: {told}");

@@ -87,7 +87,7 @@ const views = {
     await press(page, "ArrowLeft", 2);
     await showLanes(page);
     await page.locator(".diagram-head").nth(1).click();
-    await page.locator(".fault-menu").getByRole("button", { name: "Crash", exact: true }).click();
+    await page.locator(".fault-menu").getByRole("button", { name: /^(Crash|崩溃)$/ }).click();
     await page.locator("[name=compare]").click();
     await page.locator(".branch-list > li:nth-child(2)").waitFor({ state: "attached" });
   },

@@ -66,8 +66,18 @@ mod tests {
     fn every_line_can_be_chosen_and_names_only_settings_of_its_protocol() {
         for (head, words) in lines() {
             let setup = setup(&format!("run {}", head.replace(' ', "\nset ")));
+            // An earlier line may be about the defaults, and this one about another value.
+            let mut setups = vec![setup.clone()];
+            for switch in setup.entry.knobs.switches {
+                for value in switch.values {
+                    let mut other = setup.clone();
+                    other.settings.set(switch.name, value.name).unwrap();
+                    setups.push(other);
+                }
+            }
             for lang in Lang::ALL {
-                assert_eq!(template(lang, &setup), Some(words.say(lang)));
+                let is_chosen = |setup| template(lang, setup) == Some(words.say(lang));
+                assert!(setups.iter().any(is_chosen), "{head}");
                 for (name, _) in words.say(lang).split('{').filter_map(|rest| rest.split_once('}'))
                 {
                     assert!(setup.settings.get(name).is_some(), "{head}: {name}");

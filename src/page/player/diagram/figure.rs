@@ -279,6 +279,7 @@ impl FigureProps {
         let mut labels = (self.scene.bars.iter().map(|bar| &bar.label))
             .chain(self.scene.blocks.iter().map(|block| &block.label))
             .chain(self.scene.arrows.iter().map(|arrow| &arrow.label))
+            .chain(self.scene.flights.iter().map(|flight| &flight.label))
             .flatten();
         let is_on_text = labels.any(|label| label.room.overlaps(&Rect::around(mark.at, 1.0, 1.0)));
         let glyph = match mark.kind {
