@@ -1,53 +1,58 @@
-// Measures See as: how soon the worker has the runs that look alike, for each protocol under its classic fault.
+// Measures See as: how soon the worker has the runs that look alike, at the end of a damaged run of each protocol.
+import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
+import { breakingScripts } from "./bench-why.mjs";
 import { faultline } from "./harness.mjs";
 
 const BUDGET_MS = 500;
 
-const output = (args, input) => spawnSync(faultline, args, { input, encoding: "utf8", maxBuffer: 1 << 28 }).stdout;
-
-/** Plays a protocol's classic fault. Picks the first time-out after it, or else the last step, and that step's machine. */
-function classicQuestion(protocol) {
-  const spots = output(["weak-spots", protocol, "--json", "--no-fixes"]);
-  // A protocol that runs the user's program has no run without one.
-  if (!spots) return null;
-  const [{ windows }] = JSON.parse(spots).maps;
-  const script = windows.find((window) => window.script)?.script;
-  if (!script) return null;
-  const { steps } = JSON.parse(output(["run", "-", "--json"], script));
-  const fault = steps.findIndex((step) => step.by === "hand");
-  const step = steps.slice(fault + 1).find((later) => later.fired) ?? steps.findLast((any) => any.node);
-  return { run: { title: "", script, step: step.step }, node: step.node };
+/** Lists a question for each machine of a script's run. */
+function questions(text) {
+  // A suggestion of the Playground has no moves, and a wallet's no requests either. A blocked run is never quiet.
+  const requests = /submit /.test(text) || !/^run wallet/m.test(text) ? "" : "at 0s submit payment 1\nat 0s submit payment 2\n";
+  const script = /^play /m.test(text) ? text : text.replace(/^expect /m, `${requests}play 60s\nexpect `);
+  const { steps } = JSON.parse(spawnSync(faultline, ["run", "-", "--json"], { input: script, encoding: "utf8", maxBuffer: 1 << 28 }).stdout);
+  const nodes = new Set(steps.flatMap((step) => step.node ?? []));
+  return [...nodes].map((node) => ({ run: { title: "", script, step: steps.length }, node }));
 }
 
-/** Asks a worker of its own each question in turn, and returns the time until each first answer. */
-async function timeAnswers(questions) {
+/** Asks a worker of its own each question in turn. Returns the time until each first answer, and whether it has tried runs. */
+async function timeAnswers(protocols) {
   const worker = new Worker("static/lab.js");
-  const times = [];
-  for (const [number, question] of [questions[0], ...questions].entries()) {
-    const language = { needs_python: /python/.test(question.run.script), needs_sql: /^run wallet/.test(question.run.script) };
-    const began = performance.now();
-    let first;
-    worker.postMessage(JSON.stringify({ topic: "alike", number: number + 1, lang: "en", ...language, ...question }));
-    await new Promise((done) => {
+  let number = 0;
+  const ask = (question) =>
+    new Promise((done) => {
+      const language = { needs_python: /^run \S+python/m.test(question.run.script), needs_sql: /^run wallet\/sql/m.test(question.run.script) };
+      const began = performance.now();
+      let ms;
       worker.onmessage = ({ data }) => {
-        first ??= performance.now() - began;
-        if (JSON.parse(data).is_done) done();
+        // An idle worker sends the number of requests that it has had.
+        if (typeof data !== "string") return;
+        ms ??= performance.now() - began;
+        const { is_done, tried } = JSON.parse(data);
+        if (is_done) done({ ms, hasTried: tried !== "" });
       };
+      worker.postMessage(JSON.stringify({ topic: "alike", number: ++number, lang: "en", ...language, ...question }));
     });
-    times.push(first);
+  // The first answer waits for the worker to load.
+  await ask(protocols[0][0]);
+  const answers = [];
+  for (const questions of protocols) {
+    answers.push([]);
+    for (const question of questions) answers.at(-1).push(await ask(question));
   }
-  // The first answer has waited for the worker to load.
-  return times.slice(1);
+  return answers;
 }
 
 export async function alikeRuns(site, { row, at }) {
-  const protocols = output(["list"]).match(/^[a-z]+\/[\w-]+/gm);
-  const asked = protocols.map((protocol) => [protocol, classicQuestion(protocol)]).filter(([, question]) => question);
+  const scripts = breakingScripts();
+  const protocols = [...scripts.keys()];
   const { page, close } = await site.open({ first: true });
-  const times = await page.evaluate(timeAnswers, asked.map(([, question]) => question));
+  const answers = await page.evaluate(timeAnswers, [...scripts.values()].map(questions));
   await close();
-  const slow = asked.flatMap(([protocol], nth) => (times[nth] > BUDGET_MS ? [`${protocol} ${times[nth].toFixed(0)} ms`] : []));
-  row(`See as, in ${times.length} protocols`, times);
+  assert.deepEqual(protocols.filter((_, nth) => !answers[nth].some((answer) => answer.hasTried)), [], "nothing was searched");
+  const times = answers.map((ofProtocol) => Math.max(...ofProtocol.map((answer) => answer.ms)));
+  const slow = protocols.flatMap((protocol, nth) => (times[nth] > BUDGET_MS ? [`${protocol} ${times[nth].toFixed(0)} ms`] : []));
+  row(`See as, the slowest machine of ${times.length} protocols`, times);
   console.log(`nine in ten within ${at(0.9, times).toFixed(0)} ms (budget ${BUDGET_MS} ms); slower: ${slow.join(", ") || "none"}`);
 }

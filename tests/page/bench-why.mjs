@@ -15,7 +15,7 @@ play until 125s
 `;
 
 /** Finds a script that breaks a law for each protocol: a suggestion of the Playground, or else a built-in script. */
-function breakingScripts() {
+export function breakingScripts() {
   const texts = (folder, extension) =>
     readdirSync(join(root, folder), { recursive: true })
       .filter((name) => name.endsWith(extension))

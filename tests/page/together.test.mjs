@@ -106,7 +106,7 @@ test("a class orders statements, and the projector lists its orders", async (t) 
   await expect(trainer.locator(".class-orders")).toContainText("✓ 1 × app-b SELECT → app-a SELECT");
   assert.deepEqual(await overflowing(trainer), []);
   await trainer.keyboard.press("PageDown");
-  await expect(trainer.locator(".goal-help")).toContainText("app-a and app-b must both");
+  await expect(trainer.locator(".goal-help")).toContainText("both servers must read");
   await trainer.keyboard.press("PageDown");
   await statusIs(trainer, "A winning run from the class.");
   await expect(trainer.locator(".goal.won")).toBeVisible();

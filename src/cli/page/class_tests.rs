@@ -24,6 +24,7 @@ use crate::page::saved::{restore, save};
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::teach::TeachMessage;
+use crate::page::sections::teach::editor::EditorMessage;
 use crate::page::shell::state::State;
 use crate::page::widgets::written;
 
@@ -310,6 +311,19 @@ fn a_browser_that_has_slept_through_the_start_of_a_class_joins_it() {
     class.browsers.push(asleep);
     class.act(1, ON);
     class.assert_shows(1, "Votes: 1.");
+}
+
+#[test]
+fn the_phones_get_a_talks_own_names() {
+    let talk = "title Our incident\nrun lock/redis\nname worker-a pay-7f9c\nat 0s submit order 42\n\
+        play until worker-a acquires\nsay worker-a has the lock.\nask believers\nplay 1 step\nsay So it is.";
+    let mut class = Classroom::presenting();
+    class.act(0, TeachMessage::Write(talk.into()));
+    class.act(0, EditorMessage::Present);
+    class.press_until(ON, |seen| seen["phase"] == "open");
+    let seen = class.phone("a");
+    assert!(seen["choices"].to_string().contains("pay-7f9c"), "{seen}");
+    assert!(!seen["choices"].to_string().contains("worker-a"), "{seen}");
 }
 
 #[test]

@@ -64,7 +64,7 @@ pub enum Notice {
     /// Expectations of a script that were not met; never empty.
     Unmet(Vec<Unmet>),
     /// No lesson comes after this one.
-    LastLesson,
+    LastSlide,
     /// The slide clicker has stopped at an unanswered question.
     Asking,
     Opened,
@@ -163,7 +163,7 @@ impl Notice {
                 | Notice::Unending
                 | Notice::GoesRound
                 | Notice::NothingFurther
-                | Notice::LastLesson
+                | Notice::LastSlide
         )
     }
 }

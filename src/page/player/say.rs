@@ -101,8 +101,8 @@ pub(crate) fn notice(lang: Lang, names: &[String], notice: &Notice) -> String {
         Notice::Unending => UNENDING.say(lang).to_owned(),
         Notice::GoesRound => GOES_ROUND.say(lang).to_owned(),
         Notice::NothingFurther => NOTHING_FURTHER.say(lang).to_owned(),
-        Notice::LastLesson => {
-            Text::new("That was the last lesson.", "这是最后一课。").say(lang).to_owned()
+        Notice::LastSlide => {
+            Text::new("That was the last slide.", "这是最后一张幻灯片。").say(lang).to_owned()
         }
         Notice::SelectFirst => SELECT_FIRST.say(lang).to_owned(),
         Notice::Setting(why) => narrate::setting_error(lang, why),

@@ -89,7 +89,7 @@ impl RunScreen {
             self.run(cx).lesson_state().map(|lesson_state| Arc::clone(lesson_state.lesson()));
         match here.and_then(|here| cx.lesson_after(&here)) {
             Some(next) => self.turn_to_lesson(cx, next.id),
-            None => cx.notify(Notice::LastLesson),
+            None => cx.notify(Notice::LastSlide),
         }
     }
 

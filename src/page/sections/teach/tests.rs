@@ -71,7 +71,7 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
     page.send(TeachMessage::Present(page.cx.progress.planned.clone()));
     page.send(ClassMessage::CountHands);
     let mut slides = Vec::new();
-    while page.cx.notice() != Some(Notice::LastLesson) {
+    while page.cx.notice() != Some(Notice::LastSlide) {
         if page.run_screen().phase(&page.cx) == Some(Phase::Open) {
             page.send(ClassMessage::Vote { choice: 0, count: 2 });
             page.send(ClassMessage::Vote { choice: 1, count: 1 });

@@ -34,7 +34,7 @@ pub fn use_news(notice: &Option<Notice>) {
 /// Chooses a notice's class and icon. Only a success has a tick.
 fn look(notice: &Notice) -> (&'static str, Html) {
     match notice {
-        Notice::Opened | Notice::LastLesson => ("success", icon(Icon::Good)),
+        Notice::Opened | Notice::LastSlide => ("success", icon(Icon::Good)),
         Notice::Unending | Notice::GoesRound => ("endless", endless()),
         Notice::Asking => ("news", icon(Icon::Help)),
         Notice::Deleted(..) => ("news", information()),

@@ -54,7 +54,7 @@ fn walk_there_and_back(class: Option<Class>) {
         let mut page = presenting(ready.plan());
         page.cx.classroom.class = class.clone();
         let mut seen = Vec::new();
-        while page.cx.notice() != Some(Notice::LastLesson) {
+        while page.cx.notice() != Some(Notice::LastSlide) {
             if page.run_screen().phase(&page.cx) == Some(Phase::Open) {
                 page.send(ClassMessage::Vote { choice: 1, count: 3 });
             }
