@@ -1,7 +1,8 @@
 //! Elements that Yew does not own, such as the copies that are printed.
 
+use js_sys::Promise;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::Element;
+use web_sys::{Element, Event, HtmlElement};
 
 pub(crate) fn element(tag: &str, attributes: &[(&str, &str)]) -> Result<Element, JsValue> {
     let element = gloo::utils::document().create_element(tag)?;
@@ -9,6 +10,28 @@ pub(crate) fn element(tag: &str, attributes: &[(&str, &str)]) -> Result<Element,
         element.set_attribute(name, value)?;
     }
     Ok(element)
+}
+
+/// Begins to load a style sheet. The future gives its `<link>`, or fails and removes that.
+pub(crate) fn load_style(href: &str) -> impl Future<Output = Result<Element, JsValue>> + use<> {
+    let begun = element("link", &[("rel", "stylesheet"), ("href", href)]).and_then(|link| {
+        gloo::utils::head().append_child(&link)?;
+        // A rejection would count as unhandled until the future is awaited.
+        let ended = Promise::new(&mut |end, _| {
+            link.unchecked_ref::<HtmlElement>().set_onload(Some(&end));
+            link.unchecked_ref::<HtmlElement>().set_onerror(Some(&end));
+        });
+        Ok((link, ended))
+    });
+    async move {
+        let (link, ended) = begun?;
+        let event = ended.await?;
+        if event.unchecked_ref::<Event>().type_() == "load" {
+            return Ok(link);
+        }
+        link.remove();
+        Err(event)
+    }
 }
 
 /// Returns a deep copy of an element.

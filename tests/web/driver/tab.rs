@@ -41,7 +41,9 @@ pub(super) async fn clear() {
 
 /// Loads the style sheets from where Trunk would copy them. The tests' runner serves the project's folder.
 async fn load_styles() {
-    let imports = include_str!("../../../static/page.css").lines();
+    let bundles =
+        [include_str!("../../../static/page.css"), include_str!("../../../static/later.css")];
+    let imports = bundles.into_iter().flat_map(str::lines);
     for name in imports.filter_map(|line| line.strip_prefix("@import \".")?.strip_suffix("\";")) {
         let copied =
             include_str!("../../../index.html").split('"').find(|path| path.ends_with(name));

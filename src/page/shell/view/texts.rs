@@ -1,4 +1,4 @@
-//! Loads what the first screen does not need: the second part of the page's program, and
+//! Loads what the first screen does not need: the second part of the page's program, `later.css`, and
 //! `lessons.txt` with the lessons' texts, listings, mistakes, drafts, purposes, levels and glossary. The program itself has only the
 //! first lesson.
 //!
@@ -19,8 +19,8 @@ use crate::page::sections::lesson::LessonMessage;
 use crate::page::shell::message::Message;
 use crate::page::shell::state::State;
 use crate::page::widgets::browser::fetch;
-use crate::page::widgets::busy;
 use crate::page::widgets::context::{send, sender};
+use crate::page::widgets::{busy, dom};
 
 /// Asks `static/second-part.js` for the program's second part. The promise gives `false` if that has failed. Returns
 /// `None` if the program is one file.
@@ -29,15 +29,19 @@ fn load_second_part() -> Option<Promise> {
     Some(load.dyn_into::<Function>().ok()?.call0(&JsValue::NULL).ok()?.unchecked_into())
 }
 
-/// Loads the second part and the texts, and calls `then` with whether both succeeded. The texts
-/// count as loaded only if the second part has loaded too.
+/// Loads the second part, the styles and the texts, and calls `then` with whether all succeeded. The texts
+/// count as loaded only if the others have loaded too.
 pub(crate) fn load(then: Callback<bool>) {
     busy::spawn(async move {
         let second_part = load_second_part();
+        let styles = dom::load_style("static/later.css");
         let file = fetch("lessons.txt").await;
         if let Some(second_part) = second_part
             && !second_part.await.is_ok_and(|is_loaded| is_loaded.is_truthy())
         {
+            return then.emit(false);
+        }
+        if styles.await.is_err() {
             return then.emit(false);
         }
         let texts = file.ok().map(|file| &*file.leak()).filter(|texts| scripts::load(texts));

@@ -1,10 +1,9 @@
 //! Prints a hand-out or slides instead of the page's own content.
 
 use gloo::events::EventListener;
-use gloo::utils::{body, document, document_element, head, window};
-use js_sys::Promise;
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlElement};
+use gloo::utils::{body, document, document_element, window};
+use wasm_bindgen::JsValue;
+use web_sys::Element;
 
 use super::picture::image;
 use crate::page::widgets::{busy, dom};
@@ -19,14 +18,8 @@ pub(super) async fn print(
 ) -> Result<(), JsValue> {
     // Remove leftovers of the last print, because not every browser fires `afterprint`.
     dom::all(&document_element(), "#handout, #handout-style").iter().for_each(Element::remove);
-    let attributes = [("id", "handout-style"), ("rel", "stylesheet"), ("href", css)];
-    let style: HtmlElement = dom::element("link", &attributes)?.unchecked_into();
-    head().append_child(&style)?;
-    Promise::new(&mut |done, fail| {
-        style.set_onload(Some(&done));
-        style.set_onerror(Some(&fail));
-    })
-    .await?;
+    let style = dom::load_style(css).await?;
+    style.set_id("handout-style");
     let pages = pages.await;
     if pages.is_err() || !source.is_connected() {
         style.remove();

@@ -176,7 +176,6 @@ fn EditorScreen(EditorScreenProps { editor, is_saved }: &EditorScreenProps) -> H
     };
     html! {
         <div class="slide-editor">
-            <link rel="stylesheet" href="static/slide-editor.css" />
             <header>
                 { way_back(Route::Home(Section::Teach), BACK_TO_TEACH.say(lang)) }
                 if editor.script.is_some() {
