@@ -18,7 +18,7 @@ pub(super) fn statements(code: &str) -> Vec<String> {
     let code = code.replace("\"\"\"", "\"");
     let pieces: Vec<&str> = code.split('"').collect();
     let mut strings: Vec<String> = Vec::new();
-    for pair in pieces.chunks_exact(2) {
+    for pair in pieces.as_chunks::<2>().0 {
         let is_continued = pair[0]
             .lines()
             .all(|line| ["", "+"].contains(&line.trim()) || line.trim().starts_with('#'));

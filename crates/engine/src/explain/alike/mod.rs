@@ -4,7 +4,7 @@
 //! same times apart from ordinary latency. Its own faults count as inputs, so its clock is the same in both.
 //!
 //! The candidates are the user's run with its last fault taken away, replaced, or joined by another. Thousands of them
-//! are played, so a [`probe`] keeps no records, and only those that are offered become timelines. A search that finds
+//! are played, so a `Probe` keeps no records, and only those that are offered become timelines. A search that finds
 //! none proves nothing: other faults, or more of them, may look alike too.
 
 mod ending;
