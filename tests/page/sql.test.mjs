@@ -192,16 +192,18 @@ test("the first lesson begins without the others' texts, and what needs them wai
   await close();
 });
 
-test("if the texts do not come, the page says so, and tries again at the next press", async () => {
-  const prepare = (context) => context.route("**/lessons.txt", (route) => route.abort("aborted"));
-  const { page, context, close } = await site.open({ ...FIRST, prepare });
-  await button(page, "Double spend").click();
-  await page.getByText("The rest of the page could not be loaded.").waitFor();
-  await context.unroute("**/lessons.txt");
-  await button(page, "Double spend").click();
-  await page.getByText("Alice has 100.00. She pays 80.00 and 70.00").waitFor();
-  await close();
-});
+for (const file of ["lessons.txt", "later.css"]) {
+  test(`if ${file} does not come, the page says so, and tries again at the next press`, async () => {
+    const prepare = (context) => context.route(`**/${file}`, (route) => route.abort("aborted"));
+    const { page, context, close } = await site.open({ ...FIRST, prepare });
+    await button(page, "Double spend").click();
+    await page.getByText("The rest of the page could not be loaded.").waitFor();
+    await context.unroute(`**/${file}`);
+    await button(page, "Double spend").click();
+    await page.getByText("Alice has 100.00. She pays 80.00 and 70.00").waitFor();
+    await close();
+  });
+}
 
 test("a session with SQL of one's own opens again, and nothing of it is set aside as unreadable", async () => {
   const sessions = readFileSync(`${root}/tests/data/released/c487f02.jsonl`, "utf8").trim().split("\n").map((line) => JSON.parse(line));
