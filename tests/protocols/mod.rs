@@ -5,6 +5,7 @@ mod as_in_reality;
 mod assumptions;
 mod deadlock_locks;
 mod etcd_locks;
+mod failed_undo;
 mod failover;
 mod golden;
 mod kafka;

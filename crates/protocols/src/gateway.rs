@@ -161,6 +161,7 @@ impl Gateway {
             Settlement::GivenUp => {
                 Some(Text::new("given up, a person must look", "已放弃，需人工处理"))
             }
+            Settlement::Failed => Some(Text::new("failed, customer told", "失败，已通知用户")),
         };
         let disk = word.map(|word| Row::new(Submit(*noun, self.payment).what(), word));
         Glance::of(asked, disk)
@@ -173,6 +174,7 @@ impl Gateway {
             Settlement::Acknowledged => (phrase!("done", "已完成"), Stamp::Done),
             Settlement::Declined => (phrase!("declined", "已拒绝"), Stamp::Refused),
             Settlement::GivenUp => (phrase!("given up", "已放弃"), Stamp::Wrong),
+            Settlement::Failed => (phrase!("failed", "失败"), Stamp::Refused),
         };
         Card::of(
             [],

@@ -17,9 +17,11 @@ pub mod wallet;
 pub mod zookeeper;
 
 use faultline_checker as checker;
+use faultline_engine::catalog::Setup;
 use faultline_engine::explain::minimise::minimise;
 use faultline_engine::explore::{
-    Answer, Bounds, Fault, Faults, Outcome, Question, at_the_start, explore,
+    Answer, Bounds, Fault, Faults, Outcome, Question, SearchOptions, at_the_start, explore,
+    explore_with,
 };
 use faultline_engine::script::{Script, judge};
 use faultline_kernel::NodeId;
@@ -123,6 +125,22 @@ fn breaks(script: &Script, laws: &[Law]) {
         let report = judge(&performance.timeline).into_iter().find(|report| report.law == *law);
         let verdict = report.map(|report| report.verdict);
         assert_eq!(verdict, Some(Verdict::Broken), "{law:?} in\n{script}");
+    }
+}
+
+/// Lists the laws that the first bad run breaks. If there is none, every run was followed to its end.
+pub fn broken_if_faults_end(setup: &Setup, bounds: Bounds) -> Vec<Law> {
+    let from = at_the_start(setup, bounds.way);
+    let bounds = Bounds { within: Bounds::outlasting(setup), ..bounds };
+    let question = Question::new(bounds, from.world().laws());
+    let mut search = explore_with(&from, &question, SearchOptions::FAULTS_END).raising_limits();
+    while search.go_on() {}
+    match search.answer().outcome {
+        Outcome::Broken(found) => found.laws,
+        outcome => {
+            assert_eq!((outcome, search.cut_off().runs()), (Outcome::Holds, 0));
+            Vec::new()
+        }
     }
 }
 

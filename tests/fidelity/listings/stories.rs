@@ -84,7 +84,7 @@ pub(crate) fn a_late_copy_of_a_refused_step_books_nothing() {
         step = SimpleNamespace(key='7.1', commit=lambda key: on_step(key, -100), undo=lambda key: on_compensation(key, -100))
         debit, credit, before = lambda _: step, lambda _: None, lambda _: []
         insert('accounts', 1, 'alice', 50); db.commit()
-        print(transfer(None))
+        print(transfer(SimpleNamespace(owed=[])))
         book('top-up', 100); step.commit(step.key)
         print(one('SELECT balance FROM accounts'))";
     let setup = "run commit/saga\nset deadline 1s\nset barrier on";

@@ -169,8 +169,8 @@ const WAITS: [(Claimed, Text); 3] = [
     (
         Claimed::Undoable,
         Text::new(
-            "Only the coordinator decides whether a change stands. Until it does, the change at {} may still be undone.",
-            "修改是否生效，只能由协调者决定。在此之前，{} 的修改仍可能被回滚。",
+            "Only the coordinator can end a branch. Until it does, the change at {} is neither final nor undone.",
+            "分支事务只能由协调者结束。在此之前，{} 的修改既没有最终生效，也没有回滚。",
         ),
     ),
 ];

@@ -299,6 +299,11 @@ pub static CHAPTERS: &[Chapter] = &[
                 "步骤比补偿晚到；子事务屏障",
             ),
             further(
+                "the-refund-that-bounced",
+                "A compensation fails for good; a person repairs it",
+                "补偿彻底失败；转人工修复",
+            ),
+            further(
                 "the-cancel-that-made-money",
                 "TCC: an empty rollback refunds what was never taken",
                 "TCC 的空回滚：退回从未冻结的钱",

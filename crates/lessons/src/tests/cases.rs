@@ -23,6 +23,7 @@ const CONSEQUENCES: &[(&str, &str, bool)] = &[
     ("bob-has-spent-it", "deadline", true),
     ("bob-has-spent-it", "in-parallel", true),
     ("bob-has-spent-it", "unspent", false),
+    ("the-refund-that-bounced", "nothing", true),
     ("each-has-what-the-other-wants", "third-worker", true),
     ("each-has-what-the-other-wants", "ask-longer", true),
     ("each-has-what-the-other-wants", "abort", false),

@@ -162,7 +162,9 @@ fn slip(node: &Seen<'_, Customer>) -> Option<Slip> {
         Settlement::Open => (Text::new("ordering", "正在下单"), Stamp::Open),
         Settlement::Acknowledged => (Text::new("has paid", "已付款"), Stamp::Done),
         Settlement::Declined => (Text::new("too late", "已超时"), Stamp::Refused),
-        Settlement::GivenUp => (Text::new("given up", "已放弃"), Stamp::Refused),
+        Settlement::GivenUp | Settlement::Failed => {
+            (Text::new("given up", "已放弃"), Stamp::Refused)
+        }
     };
     Some(Slip::new(ORDER_42, word, stamp))
 }

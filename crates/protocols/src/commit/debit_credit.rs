@@ -32,7 +32,7 @@ pub(crate) static ENTRIES: &[Entry] = &[Entry {
     open: |settings| {
         let workload = Workload::of(settings);
         let service = |transfer| Service { workload, transfer };
-        let bank = |customer| LocalBank { customer, spends: false, overdraws: false };
+        let bank = LocalBank::plain;
         Nodes::new(workload, service, bank).open(settings, &LAWS)
     },
 }];

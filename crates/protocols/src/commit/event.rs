@@ -3,6 +3,7 @@
 use faultline_kernel::text::Text;
 
 use super::message::event as message;
+use super::saga::event as saga;
 use crate::event::Verb;
 use crate::lock::event::{MEETS_GAP, RAISES, SLEEPS};
 
@@ -48,6 +49,14 @@ pub static VERBS: &[&Verb] = &[
     &message::DROPS_HALF,
     &message::REFUSES_COMMIT,
     &message::DROPS_JOB,
+    &saga::CLOSES,
+    &saga::BOUNCES,
+    &saga::SWALLOWS,
+    &saga::OWES,
+    &saga::OPENS_TICKET,
+    &saga::REPAIRS,
+    &FINDS_DIRTY,
+    &STOPS_ROLLBACK,
 ];
 
 /// A bank is asked to book or prepare under a key that another transfer has used.
@@ -83,6 +92,30 @@ pub(super) static BARS: Verb = Verb {
         Text::new(
             "{who} finds transfer {transfer} compensated already, and books nothing",
             "{who}发现转账 #{transfer} 已经补偿过，于是不记账",
+        )
+    },
+};
+
+pub(super) static FINDS_DIRTY: Verb = Verb {
+    name: "finds-dirty",
+    label: Text::new("row has changed", "发现脏数据"),
+    numbers: &["transfer"],
+    says: |_| {
+        Text::new(
+            "{who} cannot undo transfer {transfer}, as the row matches neither image",
+            "{who}发现数据与前后镜像都不一致，无法回滚转账 #{transfer}",
+        )
+    },
+};
+
+pub(super) static STOPS_ROLLBACK: Verb = Verb {
+    name: "stops-rollback",
+    label: Text::new("rollback failed", "回滚失败"),
+    numbers: &["transfer"],
+    says: |_| {
+        Text::new(
+            "{who} stops the rollback of transfer {transfer}, and keeps its global locks",
+            "{who}停止回滚转账 #{transfer}，全局锁不释放",
         )
     },
 };

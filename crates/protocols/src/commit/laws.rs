@@ -155,8 +155,8 @@ impl Law {
         name: "every_transfer_is_settled",
         title: Text::new("Every transfer is settled", "每笔转账都有结果"),
         sentence: Text::new(
-            "In the end the customer has an answer, and no bank is in doubt.",
-            "最终，用户得到结果，也没有银行未决。",
+            "In the end the customer has an answer, no refund is owed, and no bank is in doubt.",
+            "最终，用户得到结果，没有未退的款，也没有银行未决。",
         ),
         breach: Text::new("transfer never finished", "转账悬而未决"),
         rests_on_clocks: true,

@@ -5,6 +5,7 @@ use std::fmt;
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
 
+use super::saga::event::{BOUNCES, CLOSES};
 use super::wire::Audit;
 use super::{AMOUNT, FIRST_BANK, call, event, items, under_way};
 use crate::actor::{Actor, Cx, Message, Seen};
@@ -32,8 +33,10 @@ pub(crate) enum Request {
     Verified(Key, bool),
     /// Asks the bank to add this amount to the account.
     Book(Key, Cents),
-    /// The reply to `Book`: whether the amount was booked.
+    /// The reply to `Book` or `PayOut`: whether the amount was booked.
     Booked(Key, bool),
+    /// Asks the bank to pay a refund into the customer's new account, as the old one is closed.
+    PayOut(Key, Cents),
 }
 
 impl Dated for Request {}
@@ -77,6 +80,11 @@ impl Worded for Request {
             Request::Booked(key, false) => {
                 says!("402 refused key={key}", "tells {} that it refuses", "告诉 {} 拒绝记账")
             }
+            Request::PayOut(key, amount) => says!(
+                "POST /payouts {amount} key={key}",
+                "asks {} to refund to the new account",
+                "请 {} 把钱退到新账户"
+            ),
         }
     }
 
@@ -94,6 +102,7 @@ impl Worded for Request {
             Request::Booked(Key { undo: true, .. }, true) => phrase!("undone", "已撤销"),
             Request::Booked(_, true) => phrase!("booked", "已记账"),
             Request::Booked(_, false) => phrase!("refused", "已拒绝"),
+            Request::PayOut(..) => phrase!("refund", "退款"),
         }
     }
 
@@ -106,6 +115,16 @@ impl Worded for Request {
 pub(crate) const BOOKING: Text = Text::new("booking {}", "记账 {}");
 /// An amount, and the key that it was booked with.
 pub(crate) const KEYED: Text = Text::new("{}, key {}", "{}，幂等键 {}");
+const CLOSED_ACCOUNT: Text = Text::new("closed account", "已注销的账户");
+
+/// The moment at which a customer's account is closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Closure {
+    Never,
+    Already,
+    /// Right after its first debit.
+    AfterDebit,
+}
 
 #[derive(Clone, Debug)]
 pub(crate) struct LocalBank {
@@ -114,6 +133,7 @@ pub(crate) struct LocalBank {
     pub spends: bool,
     /// Whether the bank books a debit even if it overdraws the account.
     pub overdraws: bool,
+    pub closure: Closure,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -143,6 +163,7 @@ impl Actor for LocalBank {
         match message.get() {
             Some(Request::Verify(key, amount)) => rule!(self.on_verify(from, *key, *amount, cx)),
             Some(Request::Book(key, amount)) => rule!(self.on_book(from, *key, *amount, cx)),
+            Some(Request::PayOut(key, amount)) => rule!(self.on_payout(from, *key, *amount, cx)),
             _ => {
                 let balance = cx.disk().balance;
                 rule!(on_audit(from, message, balance, cx))
@@ -151,7 +172,7 @@ impl Actor for LocalBank {
     }
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
-        Glance::of([], node.disk.rows(&self.customer))
+        Glance::of([], self.rows(node.disk))
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
@@ -160,7 +181,7 @@ impl Actor for LocalBank {
 
     /// Counts a booking request in flight as money in transit, even if its sender has crashed.
     fn report_arriving(&self, node: &Seen<'_, Self>, message: &Message, score: &mut Score) {
-        if let Some(Request::Book(key, _)) = message.get()
+        if let Some(Request::Book(key, _) | Request::PayOut(key, _)) = message.get()
             && !node.disk.knows(*key)
         {
             under_way(key.transfer, node.id, score);
@@ -177,11 +198,16 @@ impl Actor for LocalBank {
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
-        Card::of([], node.disk.items(&self.customer))
+        Card::of([], self.items(node.disk))
     }
 }
 
 impl LocalBank {
+    /// Makes a bank whose customer keeps both the money and the account.
+    pub(crate) fn plain(customer: Account) -> LocalBank {
+        LocalBank { customer, spends: false, overdraws: false, closure: Closure::Never }
+    }
+
     fn on_verify(&self, from: NodeId, key: Key, amount: Cents, cx: &mut Context) {
         let can = cx.disk().balance.0 + amount.0 >= 0;
         cx.send(from, Request::Verified(key, can));
@@ -194,8 +220,27 @@ impl LocalBank {
         cx.send(from, Request::Booked(key, is_booked));
     }
 
+    /// Pays a refused refund into the customer's new account.
+    fn on_payout(&self, from: NodeId, key: Key, amount: Cents, cx: &mut Context) {
+        let mut ledger = cx.disk().clone();
+        self.pay_out(&mut ledger, key, amount, cx);
+        cx.save(ledger);
+        cx.send(from, Request::Booked(key, true));
+    }
+
+    /// Books a refund at most once, although the account is closed. One balance stands for the old account and the new.
+    pub(crate) fn pay_out<A: Actor>(
+        &self,
+        ledger: &mut Ledger,
+        key: Key,
+        amount: Cents,
+        cx: &mut Cx<'_, '_, A>,
+    ) {
+        LocalBank { closure: Closure::Never, ..self.clone() }.book(ledger, key, amount, cx);
+    }
+
     /// Books `amount` at most once for `key`, and returns whether it is booked. Only a compensation may overdraw the
-    /// account, unless `overdraws` is set.
+    /// account, unless `overdraws` is set. A closed account takes no booking.
     pub(crate) fn book<A: Actor>(
         &self,
         ledger: &mut Ledger,
@@ -206,8 +251,10 @@ impl LocalBank {
         if ledger.knows(key) {
             return true;
         }
-        if !key.undo && !self.overdraws && ledger.balance.0 + amount.0 < 0 {
-            cx.happens(event::REFUSES.of([key.transfer.into()]));
+        if self.is_closed(ledger) || !key.undo && !self.overdraws && ledger.balance.0 + amount.0 < 0
+        {
+            let verb = if key.undo { &BOUNCES } else { &event::REFUSES };
+            cx.happens(verb.of([key.transfer.into()]));
             return false;
         }
         ledger.bookings.push((key, amount));
@@ -219,7 +266,37 @@ impl LocalBank {
         }
         let verb = if key.undo { &event::UNDOES } else { &event::APPLIES };
         cx.happens(verb.of([key.transfer.into()]));
+        if self.is_closed(ledger) {
+            cx.happens(CLOSES.of([]));
+        }
         true
+    }
+
+    fn is_closed(&self, ledger: &Ledger) -> bool {
+        match self.closure {
+            Closure::Never => false,
+            Closure::Already => true,
+            Closure::AfterDebit => !ledger.bookings.is_empty(),
+        }
+    }
+
+    pub(crate) fn rows(&self, ledger: &Ledger) -> Vec<Row> {
+        let mut rows = ledger.rows(&self.customer);
+        rows.extend(self.is_closed(ledger).then(|| Row::new(CLOSED_ACCOUNT, self.customer.owner)));
+        rows
+    }
+
+    /// Lists the ledger's items, and below the balance whether the account is closed or replaced.
+    pub(crate) fn items(&self, ledger: &Ledger) -> Vec<Item> {
+        let mut items = ledger.items(&self.customer);
+        if self.is_closed(ledger) {
+            let (status, stamp) = match ledger.bookings.iter().any(|(key, _)| key.undo) {
+                true => (phrase!("a new one", "已换新账户"), Stamp::Done),
+                false => (phrase!("closed", "已注销"), Stamp::Refused),
+            };
+            items.insert(1, Slip::new(phrase!("account", "账户"), status, stamp).into());
+        }
+        items
     }
 }
 

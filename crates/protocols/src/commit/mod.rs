@@ -103,9 +103,17 @@ fn outcome(transfer: &Payment) -> Outcome {
     let pending = transfer.booked(Booked::Pending).next().is_some();
     let unheard = transfer.settlement == Settlement::GivenUp;
     let is_declined = transfer.settlement == Settlement::Declined;
+    let has_failed = transfer.settlement == Settlement::Failed;
     let is_refused = transfer.booked(Booked::Refused).next().is_some();
     let net: i64 = transfer.booked(Booked::Done).map(|booking| booking.amount.0).sum();
     let (text, is_bad) = match done {
+        0 if has_failed => (Text::new("failed, and refunded", "失败，已退款"), false),
+        1 if has_failed && pending && net < 0 => {
+            (Text::new("failed, refund owed", "失败，欠款待退"), false)
+        }
+        1 if has_failed && pending => {
+            (Text::new("stuck in its rollback", "回滚失败，卡住了"), true)
+        }
         0 if pending && unheard => (BLOCKED, true),
         0 if pending && is_declined => {
             (Text::new("aborted, but a bank still waits", "已回滚，但仍有银行在等待"), false)

@@ -33,7 +33,7 @@ pub(crate) static ENTRIES: &[Entry] = &[Entry {
     open: |settings| {
         let workload = Workload::of(settings);
         let service = |transfer| Service { workload, transfer };
-        let bank = |customer| LocalBank { customer, spends: false, overdraws: true };
+        let bank = |customer| LocalBank { overdraws: true, ..LocalBank::plain(customer) };
         Nodes::new(workload, service, bank).open(settings, &LAWS)
     },
 }];

@@ -18,6 +18,7 @@ pub(super) static ERRAND: Errand = Errand {
     answer: |message| match message.get() {
         Some(Request::Done(_)) => Some(Settlement::Acknowledged),
         Some(Request::Declined(_)) => Some(Settlement::Declined),
+        Some(Request::Failed(_)) => Some(Settlement::Failed),
         _ => None,
     },
     submits: &event::SUBMITS,
@@ -35,6 +36,8 @@ pub enum Request {
     Done(PaymentId),
     /// The service's answer that the transfer failed, and will not be made.
     Declined(PaymentId),
+    /// The service's answer that the transfer failed, and that a person must undo what it has booked.
+    Failed(PaymentId),
 }
 
 /// A message between the auditor and a bank. A bank that guarantees isolation keeps its balance unchanged until the
@@ -67,6 +70,11 @@ impl Worded for Request {
                 "tells {} that the transfer is declined",
                 "告诉 {} 转账被拒绝"
             ),
+            Request::Failed(id) => says!(
+                "500 failed transfer={id}",
+                "tells {} that the transfer has failed, and is not undone yet",
+                "告诉 {} 转账失败，且尚未撤销"
+            ),
         }
     }
 
@@ -75,6 +83,7 @@ impl Worded for Request {
             Request::Transfer(id) => phrase!("transfer {}", "转账 #{}", id),
             Request::Done(_) => phrase!("done", "已完成"),
             Request::Declined(_) => phrase!("declined", "已拒绝"),
+            Request::Failed(_) => phrase!("failed", "失败"),
         }
     }
 }

@@ -7,7 +7,7 @@ use std::fmt;
 
 use faultline_kernel::text::Text;
 
-use super::{Account, Cents, Score, Settlement};
+use super::{Account, Booked, Cents, Score, Settlement};
 
 /// A safety or liveness property. The general laws about money are defined here, and arenas add their own.
 #[derive(Clone, Copy)]
@@ -112,15 +112,18 @@ impl Law {
     };
 }
 
-/// Returns a fact for each submitted payment, which holds once the customer has an answer.
+/// Returns a fact for each submitted payment, which holds once the customer has an answer and is owed nothing.
 pub fn settled(score: &Score, over: bool) -> Vec<Fact> {
     let submitted =
         score.books.payments.iter().filter(|it| it.settlement != Settlement::NotSubmitted);
     let fact = |payment: &super::Payment| {
         let verdict = match payment.settlement {
             Settlement::GivenUp => Verdict::Broken,
-            Settlement::Open if over => Verdict::Broken,
-            Settlement::Open => Verdict::Undecided,
+            Settlement::Failed if payment.booked(Booked::Pending).next().is_none() => {
+                Verdict::Holds
+            }
+            Settlement::Open | Settlement::Failed if over => Verdict::Broken,
+            Settlement::Open | Settlement::Failed => Verdict::Undecided,
             _ => Verdict::Holds,
         };
         let value = payment.settlement as i64;

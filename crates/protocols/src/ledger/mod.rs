@@ -67,6 +67,8 @@ pub enum Settlement {
     Declined,
     /// The gateway has stopped retrying, so a person must resolve the payment.
     GivenUp,
+    /// The customer was told that the payment failed half-way, and that a person must still undo it.
+    Failed,
 }
 
 /// The state that the laws check, at one moment. Every node reports its part.
@@ -155,7 +157,7 @@ pub struct Booking {
 pub enum Booked {
     /// The booking has been made.
     Done,
-    /// Promised, but not done yet.
+    /// Promised or owed, but not done yet.
     Pending,
     /// The booking will not be made.
     Refused,

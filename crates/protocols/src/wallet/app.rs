@@ -226,7 +226,7 @@ fn status_of(request: &Request) -> Phrase {
         (Settlement::Open, _) => phrase!("running", "执行中"),
         (Settlement::Acknowledged, _) => phrase!("committed", "已提交"),
         (Settlement::Declined, _) => phrase!("declined", "已拒绝"),
-        (Settlement::GivenUp, _) => phrase!("result unknown", "结果未知"),
+        (Settlement::GivenUp | Settlement::Failed, _) => phrase!("result unknown", "结果未知"),
     }
 }
 

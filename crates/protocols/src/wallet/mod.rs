@@ -112,7 +112,7 @@ fn outcome(payment: &Payment) -> Outcome {
         Settlement::Acknowledged => Text::new("committed", "已提交"),
         Settlement::Declined if has_failed => Text::new("failed with an error", "因错误回滚"),
         Settlement::Declined => Text::new("declined", "已拒绝"),
-        Settlement::GivenUp => Text::new("has an unknown result", "结果未知"),
+        Settlement::GivenUp | Settlement::Failed => Text::new("has an unknown result", "结果未知"),
         Settlement::Open if payment.times() > 0 => Text::new("committed", "已提交"),
         Settlement::Open => Text::new("under way", "进行中"),
         Settlement::NotSubmitted => Text::new("not done", "未完成"),

@@ -249,6 +249,7 @@ pub fn settlement_word(lang: Lang, settlement: Settlement) -> &'static str {
         Settlement::Acknowledged => Text::new("done, customer told", "已完成，已通知用户"),
         Settlement::Declined => Text::new("declined, customer told", "已拒绝，已通知用户"),
         Settlement::GivenUp => Text::new("given up, a person must look", "已放弃，需人工处理"),
+        Settlement::Failed => Text::new("failed, customer told", "失败，已通知用户"),
     }
     .say(lang)
 }

@@ -52,6 +52,7 @@ const ATTEMPTS: &[(&str, &str, &str, Text)] = &[
     ("bob-has-spent-it", "4 transfers bank-north", "2 transfers bank-south", OTHER_MESSAGE),
     ("the-try-that-came-late", "2 transfers bank-south", "3 bank-north transfers", OTHER_MESSAGE),
     ("the-saga-that-gave-up", "2 transfers bank-north", "5 bank-south transfers", OTHER_MESSAGE),
+    ("the-refund-that-bounced", "4 transfers bank-south", "2 transfers bank-north", OTHER_MESSAGE),
     (
         "the-undo-that-undid-nothing",
         "8 bank-south transfers",

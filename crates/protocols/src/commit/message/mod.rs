@@ -92,7 +92,7 @@ pub(super) static ENTRIES: &[Entry] = &[Entry {
         let producer = |transfer| TransferProducer { workload, transfer, order, check_back };
         let consumer = |customer| PayeeConsumer {
             workload,
-            bank: LocalBank { customer, spends: false, overdraws: false },
+            bank: LocalBank::plain(customer),
             looks_for_row: settings.is_at(&words::CONSUMER, "looks-for-row"),
         };
         let mut nodes = Nodes::new(workload, producer, consumer);

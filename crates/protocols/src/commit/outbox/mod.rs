@@ -59,7 +59,7 @@ pub(crate) static ENTRIES: &[Entry] = &[Entry {
             _ => Relay::Unsent,
         };
         let service = |transfer| Service { workload, transfer };
-        let payee = |customer| LocalBank { customer, spends: false, overdraws: false };
+        let payee = LocalBank::plain;
         let mut nodes = Nodes::new(workload, service, payee);
         let payer = Account { owner: CUSTOMERS[0], balance: workload.funds };
         let database = Database { workload, payer, relay };

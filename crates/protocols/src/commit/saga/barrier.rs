@@ -57,6 +57,7 @@ impl Actor for Bank {
                 rule!(self.on_compensation(from, key, amount, cx))
             }
             Some(&Request::Book(key, amount)) => rule!(self.on_step(from, key, amount, cx)),
+            Some(&Request::PayOut(key, amount)) => rule!(self.on_payout(from, key, amount, cx)),
             _ => {
                 let balance = cx.disk().ledger.balance;
                 rule!(on_audit(from, message, balance, cx))
@@ -66,7 +67,7 @@ impl Actor for Bank {
 
     fn glance(&self, node: &Seen<'_, Self>) -> Glance {
         let barred = node.disk.barred.iter().map(|key| Row::nth(BARRIER, key.transfer, key));
-        Glance::of([], node.disk.ledger.rows(&self.local.customer).into_iter().chain(barred))
+        Glance::of([], self.local.rows(&node.disk.ledger).into_iter().chain(barred))
     }
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
@@ -82,7 +83,7 @@ impl Actor for Bank {
             let label = BARRIER.with([key.transfer.into()]);
             Slip::new(label, phrase!("compensated", "已补偿"), Stamp::Refused).into()
         };
-        let items = node.disk.ledger.items(&self.local.customer).into_iter();
+        let items = self.local.items(&node.disk.ledger).into_iter();
         Card::of([], items.chain(node.disk.barred.iter().map(slip)))
     }
 }
@@ -118,11 +119,19 @@ impl Bank {
         cx.send(from, Request::Booked(key, true));
     }
 
+    /// Pays a refused refund into the customer's new account.
+    fn on_payout(&self, from: NodeId, key: Key, amount: Cents, cx: &mut Context) {
+        let mut tables = cx.disk().clone();
+        self.local.pay_out(&mut tables.ledger, key, amount, cx);
+        cx.save(tables);
+        cx.send(from, Request::Booked(key, true));
+    }
+
     fn book(&self, from: NodeId, key: Key, amount: Cents, cx: &mut Context) {
         let mut tables = cx.disk().clone();
         // The booking and its key are saved in one write before the reply, so a retry cannot book twice.
         let is_booked = self.local.book(&mut tables.ledger, key, amount, cx);
-        if self.has_barrier && !is_booked {
+        if self.has_barrier && !is_booked && !key.undo {
             tables.refused.0.push(key);
         }
         cx.save(tables);

@@ -18,7 +18,16 @@
 //! down holds up the others. `compensation: in-parallel` is the option of Temporal's `Saga`. Each request then has a
 //! connection of its own, so one can overtake another.
 //!
+//! # A compensation that is refused
+//! The paper assumes that a compensation succeeds in the end. With `closed: alice` it cannot: her account closes right
+//! after the debit, and her bank refuses the refund. No engine can mend that, so the cure is the application's own
+//! ([`debt`]): it records what it owes, tells the customer so, and alerts an [`operator`].
+//!
 //! # The mistakes
+//! - `failed-undo: swallow`. The saga drops the error, as Temporal's `Saga` does with `continueWithError`. It ends as
+//!   undone, and the money is gone.
+//! - `failed-undo: retry`. The saga asks for ever. DTM takes a failed compensation for an unknown result
+//!   (`trans_status.go`, `getBranchResult`), and alerts nobody unless `AlertWebHook` is set.
 //! - `barrier: off`. A step that arrives after its compensation is booked, and nobody undoes it.
 //! - `order: credit-first`. Bob gets the money before alice has paid. If she cannot pay, it is taken back from
 //!   bob, who may have spent it.
@@ -28,24 +37,30 @@
 //!
 //! # What is not modelled
 //! Nested and parallel sagas, and save-points to roll back to. Events go straight to the subscriber, without a broker.
-//! A choreographed saga has no deadline.
+//! A choreographed saga has no deadline and no closed accounts. Only a refund can be refused, not the reversal of a
+//! credit.
 
 mod barrier;
 pub(crate) mod choreographed;
+mod debt;
+pub(super) mod event;
+mod operator;
 pub(crate) mod orchestrated;
 mod words;
 
 use faultline_kernel::{Delivery, NodeId, Span};
 
-use super::local::LocalBank;
-use super::{ARENA, LAWS, Nodes, WORKLOAD, Workload};
-use crate::Entry;
+use super::local::{Closure, LocalBank};
+use super::{ARENA, CUSTOMERS, LAWS, Nodes, WORKLOAD, Workload};
+use crate::actor::Member;
 use crate::card::Machine;
 use crate::descriptor::{Descriptor, Guarantee, shows};
 use crate::fault::Fault;
 use crate::ledger::{Account, Law};
 use crate::settings::{Knobs, Quantity, Settings};
 use crate::weakness::{SpotFault, weakness};
+use crate::{Entry, Role};
+use operator::Operator;
 
 const WITH_DEADLINE: [Quantity; WORKLOAD.len() + 1] = {
     let mut all = [words::DEADLINE; WORKLOAD.len() + 1];
@@ -65,21 +80,33 @@ pub(crate) static ENTRIES: &[Entry] = &[
                 words::BOB,
                 words::BARRIER,
                 words::COMPENSATION,
+                words::CLOSED,
+                words::FAILED_UNDO,
             ],
             quantities: &WITH_DEADLINE,
         },
-        sources: &["saga/orchestrated.rs", "local.rs", "saga/barrier.rs"],
+        sources: &[
+            "saga/orchestrated.rs",
+            "local.rs",
+            "saga/barrier.rs",
+            "saga/debt.rs",
+            "saga/operator.rs",
+        ],
         open: |settings| {
             let service = |transfer| orchestrated::Saga::of(settings, transfer);
             let bank = |customer| local_bank(settings, customer);
             let (workload, has_barrier) =
                 (Workload::of(settings), settings.is_at(&words::BARRIER, "on"));
-            if settings.time_of(&words::DEADLINE).is_zero() {
-                return Nodes::new(workload, service, bank).open(settings, &LAWS);
+            let mut nodes = if settings.time_of(&words::DEADLINE).is_zero() {
+                Nodes::new(workload, service, bank)
+            } else {
+                let bank = |customer| barrier::Bank { local: bank(customer), has_barrier };
+                Nodes { delivery: Delivery::Unordered, ..Nodes::new(workload, service, bank) }
+            };
+            if closure(settings, CUSTOMERS[0]) != Closure::Never {
+                nodes.others.push(Member::new("operator", Role::Gateway, Operator { workload }));
             }
-            let bank = |customer| barrier::Bank { local: bank(customer), has_barrier };
-            let nodes = Nodes::new(workload, service, bank);
-            Nodes { delivery: Delivery::Unordered, ..nodes }.open(settings, &LAWS)
+            nodes.open(settings, &LAWS)
         },
     },
     Entry {
@@ -120,6 +147,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
         shows("barrier off", super::laws::DECLINED_MOVES_NOTHING)
             .with(&["deadline 1s"])
             .under(&[Fault::Delay]),
+        shows("failed-undo swallow", Law::MONEY_IS_CONSERVED).with(&["closed both"]),
+        shows("failed-undo retry", Law::EVERY_TRANSFER_IS_SETTLED).with(&["closed both"]),
     ]),
     Descriptor::of(
         "saga-choreographed",
@@ -150,5 +179,15 @@ fn steps(settings: &Settings) -> Vec<NodeId> {
 }
 
 fn local_bank(settings: &Settings, customer: Account) -> LocalBank {
-    LocalBank { customer, spends: settings.is_at(&words::BOB, "spends"), overdraws: false }
+    let (spends, closure) =
+        (settings.is_at(&words::BOB, "spends"), closure(settings, customer.owner));
+    LocalBank { customer, spends, overdraws: false, closure }
+}
+
+fn closure(settings: &Settings, customer: &str) -> Closure {
+    match (customer, settings.choice_of(&words::CLOSED)) {
+        ("alice", "alice" | "both") => Closure::AfterDebit,
+        ("bob", "bob" | "both") => Closure::Already,
+        _ => Closure::Never,
+    }
 }

@@ -5,7 +5,9 @@ use std::hash::{Hash, Hasher};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, Countdown, Dated, NodeId, Rare, Rule, Span, phrase, rule};
 
-use super::words::{COMPENSATION, DEADLINE, SAGA, SAGA_LOG};
+use super::debt::{Debt, OnRefusal};
+use super::operator::Escalation;
+use super::words::{COMPENSATION, DEADLINE, FAILED_UNDO, SAGA, SAGA_LOG};
 use crate::actor::{Actor, Cx, Message, Seen};
 use crate::card::{Card, Item, Machine, PlanStep, Stamp};
 use crate::commit::local::{Key, Request};
@@ -21,8 +23,8 @@ const STEP_TIMEOUT: Span = Span::s(2);
 
 #[derive(Clone, Debug)]
 pub(super) struct Saga {
-    workload: Workload,
-    transfer: PaymentId,
+    pub(super) workload: Workload,
+    pub(super) transfer: PaymentId,
     /// The banks in the order of the steps.
     steps: Vec<NodeId>,
     has_log: bool,
@@ -30,11 +32,12 @@ pub(super) struct Saga {
     deadline: Span,
     /// Whether a saga that gives up compensates all its steps at once.
     is_parallel: bool,
+    pub(super) on_refusal: OnRefusal,
 }
 
 /// A saga's progress, which corresponds to the last record of a real saga log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct SagaState {
+pub(super) struct SagaState {
     attempt: u8,
     /// The index of the current step.
     step: u8,
@@ -42,8 +45,10 @@ struct SagaState {
     undoes: bool,
     /// Whether the transfer succeeded, or `None` while the saga is running.
     outcome: Option<bool>,
-    /// After the deadline, a bit for each step whose compensation is not confirmed.
-    owed: Rare<u8>,
+    /// After the deadline, a bit for each step whose compensation is not answered.
+    unanswered: Rare<u8>,
+    /// The state of the payer's refund, if the bank has refused it.
+    debt: Rare<Option<Debt>>,
     furthest: FurthestStep,
 }
 
@@ -67,7 +72,7 @@ impl Hash for FurthestStep {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Service {
-    saga: Option<SagaState>,
+    pub(super) saga: Option<SagaState>,
     tries: u8,
 }
 
@@ -80,21 +85,23 @@ pub(super) struct SagaLog {
     deadline: Rare<Option<Countdown>>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Timer {
     /// The time-out for a bank's reply.
     Late,
     Deadline,
+    /// The time until the next alert for a failed saga.
+    Alert,
 }
 
 /// Hashes nothing for `Late`, so that released fingerprints stay valid.
 impl Hash for Timer {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        Rare(*self == Timer::Deadline).hash(state);
+        Rare(*self as u8).hash(state);
     }
 }
 
-type Context<'a, 'w> = Cx<'a, 'w, Saga>;
+pub(super) type Context<'a, 'w> = Cx<'a, 'w, Saga>;
 
 impl Dated for SagaLog {
     fn is_dated(&self) -> bool {
@@ -118,6 +125,11 @@ impl Timed for Timer {
                 "deadline",
                 Text::new("deadline", "超时期限"),
                 Text::new("The saga at {it} has reached its deadline", "{it}的 Saga 到了超时期限"),
+            ),
+            Timer::Alert => TimerWords::new(
+                "alert",
+                Text::new("next alert", "再次告警"),
+                Text::new("The saga at {it} is still failed", "{it}的 Saga 仍是失败状态"),
             ),
         }
     }
@@ -156,6 +168,7 @@ impl Actor for Saga {
             (_, Some(Request::Booked(key, booked))) => {
                 rule!(self.on_booked(service, from, *key, *booked, cx))
             }
+            _ if message.get::<Escalation>().is_some() => rule!(self.on_repair(service, cx)),
             _ => Rule("ignore"),
         }
     }
@@ -164,6 +177,7 @@ impl Actor for Saga {
         match timer {
             Timer::Late => rule!(self.run_step(service, cx)),
             Timer::Deadline => rule!(self.give_up(service, cx)),
+            Timer::Alert => rule!(self.alert(cx)),
         }
     }
 
@@ -185,16 +199,21 @@ impl Actor for Saga {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         let known = node.memory.map_or(node.disk.saga, |service| service.saga);
-        if known.is_some_and(|saga| saga.outcome.is_none()) {
+        if known.is_some_and(|saga| saga.outcome.is_none() || saga.owes()) {
             let rest = Booking { at: node.id, amount: Default::default(), state: Booked::Pending };
             score.books.payment(self.transfer, AMOUNT).bookings.push(rest);
         }
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
+        let items = |saga: Option<SagaState>| {
+            [Some(self.plan(saga)), saga.and_then(|saga| self.debt_slip(saga))]
+                .into_iter()
+                .flatten()
+        };
         let card = match self.has_log {
-            true => Card::of([], [self.plan(node.disk.saga)]),
-            false => Card::of(node.memory.map(|service| self.plan(service.saga)), []),
+            true => Card::of([], items(node.disk.saga)),
+            false => Card::of(node.memory.into_iter().flat_map(|service| items(service.saga)), []),
         };
         card.role(items::ORCHESTRATOR)
     }
@@ -213,6 +232,11 @@ impl Saga {
             has_log: settings.is_at(&SAGA_LOG, "durable"),
             deadline: settings.time_of(&DEADLINE),
             is_parallel: settings.is_at(&COMPENSATION, "in-parallel"),
+            on_refusal: match settings.choice_of(&FAILED_UNDO) {
+                "swallow" => OnRefusal::Swallow,
+                "retry" => OnRefusal::Retry,
+                _ => OnRefusal::Escalate,
+            },
         }
     }
 
@@ -227,7 +251,8 @@ impl Saga {
                     step: 0,
                     undoes: false,
                     outcome: None,
-                    owed: Rare(0),
+                    unanswered: Rare(0),
+                    debt: Rare(None),
                     furthest: FurthestStep::default(),
                 };
                 if !self.deadline.is_zero() {
@@ -238,7 +263,7 @@ impl Saga {
         }
     }
 
-    /// Advances the saga after a bank's reply. A refused step starts the compensations, which are never refused.
+    /// Advances the saga after a bank's reply. A refused step starts the compensations.
     fn on_booked(
         &self,
         service: &mut Service,
@@ -247,18 +272,29 @@ impl Saga {
         booked: bool,
         cx: &mut Context,
     ) {
-        let Some(saga) = service.saga else { return };
+        let Some(mut saga) = service.saga else { return };
         // A late reply to a step must not count as the reply to its compensation, or to another attempt.
         let is_current = (saga.attempt, saga.undoes) == (key.attempt, key.undo);
         if !is_current {
             return;
         }
+        // A late copy of the refusal, or another bank's reply, must not count as the repayment.
+        if saga.debt.0 == Some(Debt::Repaying)
+            && booked
+            && from == self.workload.payer(key.transfer)
+        {
+            return self.advance(service, saga.with(Debt::Repaid), cx);
+        }
         let mut awaited = self.awaited(saga);
         let Some(step) = awaited.find(|step| self.steps[usize::from(*step)] == from) else {
             return;
         };
+        if saga.undoes && !booked {
+            let Some(debt) = self.debt_after_refusal(cx) else { return };
+            saga = saga.with(debt);
+        }
         let next = match (saga.undoes, booked) {
-            _ if saga.owed.0 != 0 => saga.owing(saga.owed.0 & !(1 << step)),
+            _ if saga.unanswered.0 != 0 => saga.compensating(saga.unanswered.0 & !(1 << step)),
             (false, true) if usize::from(saga.step) + 1 == self.steps.len() => {
                 SagaState { outcome: Some(true), ..saga }
             }
@@ -278,8 +314,8 @@ impl Saga {
         let Some(mut saga) = service.saga else { return };
         saga.furthest.is_late = true;
         cx.happens(event::ABORTS.of([self.transfer.into()]));
-        // The current step is owed too: it may have been booked although no reply has come.
-        self.advance(service, saga.owing(u8::MAX >> (7 - saga.step)), cx);
+        // The current step may have been booked although no reply has come.
+        self.advance(service, saga.compensating(u8::MAX >> (7 - saga.step)), cx);
     }
 
     /// Returns the card item that shows the state of each step and its compensation.
@@ -295,12 +331,14 @@ impl Saga {
                 _ => Stamp::Refused,
             };
             let is_undone = if is_late {
-                saga.owed.0 & (1 << step) == 0
+                saga.unanswered.0 & (1 << step) == 0
             } else {
                 step < furthest && (step > saga.step || saga.outcome.is_some())
             };
             let running = self.awaited(saga).any(|awaited| awaited == step).then_some(Stamp::Open);
-            let compensation = running.or(is_undone.then_some(Stamp::Done));
+            let debt = saga.debt.0.filter(|_| is_debit(&self.steps[usize::from(step)]));
+            let compensation =
+                debt.map(Debt::stamp).or(running).or(is_undone.then_some(Stamp::Done));
             (Some(action), if saga.undoes { compensation } else { None })
         };
         let step = |(step, bank): (u8, &NodeId)| {
@@ -317,15 +355,15 @@ impl Saga {
 
     /// Lists the steps whose answers the saga waits for.
     fn awaited(&self, saga: SagaState) -> impl Iterator<Item = u8> + use<> {
-        let owed = if self.is_parallel { saga.owed.0 } else { 0 };
+        let parallel = if self.is_parallel { saga.unanswered.0 } else { 0 };
         let is_awaited = move |step: &u8| {
-            saga.outcome.is_none() && (*step == saga.step || owed & (1 << step) != 0)
+            saga.outcome.is_none() && (*step == saga.step || parallel & (1 << step) != 0)
         };
         (0..=saga.step).rev().filter(is_awaited)
     }
 
     /// Logs the saga's progress before acting on it. Then answers the customer or runs the next step.
-    fn advance(&self, service: &mut Service, saga: SagaState, cx: &mut Context) {
+    pub(super) fn advance(&self, service: &mut Service, saga: SagaState, cx: &mut Context) {
         *service = Service { saga: Some(saga), tries: 0 };
         let left = match self.deadline {
             Span::ZERO => None,
@@ -338,17 +376,28 @@ impl Saga {
             cx.write(|log| (log.saga, log.deadline) = (Some(saga), Rare(left)));
             cx.sync();
         }
-        self.answer(saga, cx);
+        // A repair changes nothing for the gateway, which has its answer or asks again.
+        if !matches!(saga.debt.0, Some(Debt::Repaying | Debt::Repaid)) {
+            self.answer(saga, cx);
+        }
         self.run_step(service, cx);
     }
 
-    /// Asks a bank for its step, or for its compensation.
+    /// Asks a bank for its step, or for its compensation. A saga that has failed asks the operator.
     fn run_step(&self, service: &mut Service, cx: &mut Context) {
-        let Some(saga) = service.saga.filter(|saga| saga.outcome.is_none()) else {
+        let Some(saga) = service.saga.filter(|saga| saga.outcome.is_none() || saga.owes()) else {
             return cx.cancel_timer(Timer::Late);
         };
         // Every retry of a step has the same key, so the bank books it at most once.
         let key = Key { transfer: self.transfer, attempt: saga.attempt, undo: saga.undoes };
+        match (saga.outcome, saga.debt.0) {
+            (Some(_), Some(Debt::Recorded)) => {
+                cx.cancel_timer(Timer::Late);
+                return self.alert(cx);
+            }
+            (_, Some(Debt::Repaying)) => self.repay(key, cx),
+            _ => {}
+        }
         for bank in self.awaited(saga).map(|step| self.steps[usize::from(step)]) {
             let mut amount = self.workload.part(self.transfer, bank);
             if saga.undoes {
@@ -363,6 +412,8 @@ impl Saga {
         let answer = match saga.outcome {
             None => return,
             Some(true) => Customer::Done(self.transfer),
+            // "Declined" would tell the customer that they still have their money.
+            Some(false) if saga.owes() => Customer::Failed(self.transfer),
             Some(false) => Customer::Declined(self.transfer),
         };
         cx.send(self.workload.gateway_of(self.transfer), answer);
@@ -370,18 +421,33 @@ impl Saga {
 }
 
 impl SagaState {
-    /// Returns the state in which the steps in the bit set `owed` still need compensation. The last of them runs next.
-    fn owing(self, owed: u8) -> SagaState {
+    /// Returns the state in which the steps in the bit set `steps` still need compensation. The last of them runs next.
+    fn compensating(self, steps: u8) -> SagaState {
         let (step, outcome) =
-            (owed.checked_ilog2().unwrap_or(0) as u8, (owed == 0).then_some(false));
-        SagaState { step, undoes: true, outcome, owed: Rare(owed), ..self }
+            (steps.checked_ilog2().unwrap_or(0) as u8, (steps == 0).then_some(false));
+        SagaState { step, undoes: true, outcome, unanswered: Rare(steps), ..self }
+    }
+
+    pub(super) fn with(self, debt: Debt) -> SagaState {
+        SagaState { debt: Rare(Some(debt)), ..self }
+    }
+
+    pub(super) fn debt(self) -> Option<Debt> {
+        self.debt.0
+    }
+
+    /// Tells whether a refund is on record that the customer has not got yet.
+    pub(super) fn owes(self) -> bool {
+        self.debt.0.is_some_and(Debt::is_open)
     }
 
     fn what(self) -> Phrase {
         let step = (self.step + 1).into();
         match (self.outcome, self.undoes) {
             (Some(true), _) => Text::new("done", "已完成").into(),
-            (Some(false), _) => Text::new("undone", "已撤销").into(),
+            (Some(false), _) => {
+                self.debt.0.and_then(Debt::status).unwrap_or(Text::new("undone", "已撤销")).into()
+            }
             (None, false) => Text::new("step {}", "第 {} 步").with([step]),
             (None, true) => Text::new("undoes step {}", "撤销第 {} 步").with([step]),
         }

@@ -135,6 +135,72 @@ pub(super) const COMPENSATION: Switch = Switch {
     ],
 };
 
+pub(super) const CLOSED: Switch = Switch {
+    name: "closed",
+    title: Text::new("Closed accounts", "已注销的账户"),
+    gloss: Text::new(
+        "A bank refuses every booking for a closed account, however often it is asked.",
+        "账户注销后，无论请求多少次，银行都拒绝记账。",
+    ),
+    values: &[
+        choice(
+            "none",
+            Text::new("None", "没有"),
+            Text::new("Every credit and every refund is booked.", "入账和退款都能成功。"),
+        ),
+        choice(
+            "bob",
+            Text::new("Bob’s", "bob 的"),
+            Text::new("His bank refuses the credit.", "他的银行拒绝入账。"),
+        ),
+        choice(
+            "alice",
+            Text::new("Alice’s, after the debit", "alice 的，扣款之后"),
+            Text::new("Her bank would refuse a refund.", "如果要退款，她的银行会拒绝。"),
+        ),
+        choice(
+            "both",
+            Text::new("Both", "两个都注销"),
+            Text::new("The credit is refused, and so is the refund.", "入账被拒绝，退款也被拒绝。"),
+        ),
+    ],
+};
+
+pub(super) const FAILED_UNDO: Switch = Switch {
+    name: "failed-undo",
+    title: Text::new("A compensation that is refused", "补偿被拒绝时"),
+    gloss: Text::new(
+        "What the saga does if a refund can never succeed. To see it, close both accounts.",
+        "退款永远无法成功时，Saga 怎么办。把两个账户都注销就能看到。",
+    ),
+    values: &[
+        choice(
+            "escalate",
+            Text::new("Record it, and call a person", "记下欠款，转人工"),
+            Text::new(
+                "The saga is stored as failed, with what it owes. The customer is told so, and an operator repairs it.",
+                "把 Saga 记为失败并记下欠款，如实告知用户，再由值班人员修复。",
+            ),
+        ),
+        mistake(
+            "swallow",
+            Text::new("Swallow the error", "吞掉错误"),
+            Text::new(
+                "As with Temporal’s continueWithError. The saga counts as undone, and the money is gone.",
+                "相当于 Temporal 的 continueWithError。Saga 被当作已撤销，钱却不见了。",
+            ),
+        ),
+        mistake(
+            "retry",
+            Text::new("Retry for ever", "一直重试"),
+            Text::new(
+                "As in DTM without an alert. The saga never ends, and nobody is called.",
+                "相当于没有配置告警的 DTM。Saga 永远结束不了，也没有人知道。",
+            ),
+        ),
+    ],
+};
+
 pub(super) const OUTBOX: Switch = Switch {
     name: "outbox",
     title: Text::new("Outbox", "本地消息表"),

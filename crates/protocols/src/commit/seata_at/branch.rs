@@ -26,6 +26,8 @@ pub(super) struct Branch {
     pub(super) customer: Account,
     /// Whether the customer's other payments bypass the global lock, and so do not wait for it.
     pub(super) spends_at_once: bool,
+    /// The part of each credit that those payments take out again.
+    pub(super) spends: Cents,
 }
 
 /// The row before and after the change.
@@ -33,6 +35,13 @@ pub(super) struct Branch {
 struct Images {
     before: Cents,
     after: Cents,
+}
+
+impl Images {
+    /// Tells whether a row matches neither image, so that it cannot be rolled back.
+    fn is_dirty(self, balance: Cents) -> bool {
+        balance != self.before && balance != self.after
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -173,7 +182,7 @@ impl Actor for Branch {
                 (phrase!("not undone", "未能回滚"), phrase!("already spent", "钱已花掉"));
             return Some(Remark::lasting(label, value, Stamp::Wrong));
         }
-        if self.spends_at_once { call::spending(step) } else { None }
+        if self.spends_at_once && self.spends == AMOUNT { call::spending(step) } else { None }
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {
@@ -181,9 +190,10 @@ impl Actor for Branch {
         let mut disk = vec![Item::amount(self.customer.owner, *balance)];
         for (xid, amount) in bookings {
             disk.push(items::transfer(*xid, amount, Stamp::Done));
-            if let Some(Images { before, .. }) = undo_log.get(xid) {
+            if let Some(images) = undo_log.get(xid) {
                 let label = phrase!("undo record", "回滚记录");
-                disk.push(Slip::new(label, format!("→ {before}"), Stamp::Open).into());
+                let stamp = if images.is_dirty(*balance) { Stamp::Wrong } else { Stamp::Open };
+                disk.push(Slip::new(label, format!("→ {}", images.before), stamp).into());
             }
         }
         if *spent > Cents(0) {
@@ -263,7 +273,7 @@ impl Branch {
         database.undo_log.insert(xid, Images { before, after });
         cx.happens(event::APPLIES.of([xid.into()]));
         if self.spends_at_once {
-            spend(&mut database, xid, cx);
+            self.spend(&mut database, xid, cx);
         }
         cx.save(database);
         cx.send(SERVICE, About(xid, Packet::Updated(true)));
@@ -283,43 +293,47 @@ impl Branch {
         let mut database = cx.disk().clone();
         if database.undo_log.remove(&xid).is_some() {
             database.unspent.extend((!self.spends_at_once).then_some(xid));
-            save_and_spend(database, cx);
+            self.save_and_spend(database, cx);
         }
         cx.send(SERVICE, About(xid, Packet::Ended));
     }
 
-    /// Restores the row's before image, if the row still matches the after image. Then deletes the undo log.
+    /// Restores the row's before image, if the row still matches the after image. Then deletes the undo log. Changes
+    /// nothing if the row matches neither image.
     fn undo(&self, xid: PaymentId, cx: &mut Context) {
         let mut database = cx.disk().clone();
-        if let Some(Images { before, after }) = database.undo_log.remove(&xid) {
+        if let Some(images @ Images { before, after }) = database.undo_log.remove(&xid) {
+            if images.is_dirty(database.balance) {
+                cx.happens(event::FINDS_DIRTY.of([xid.into()]));
+                return cx.send(SERVICE, About(xid, Packet::Unretryable));
+            }
             if database.balance == after {
                 database.balance = before;
                 cx.happens(event::UNDOES.of([xid.into()]));
             }
             database.bookings.remove(&xid);
-            save_and_spend(database, cx);
+            self.save_and_spend(database, cx);
         }
         cx.send(SERVICE, About(xid, Packet::Ended));
     }
-}
 
-/// Saves the database at the end of a branch. First runs the payments that waited for the global lock, unless another
-/// transfer holds it.
-fn save_and_spend(mut database: Database, cx: &mut Context) {
-    if database.undo_log.is_empty() {
-        for xid in std::mem::take(&mut database.unspent) {
-            spend(&mut database, xid, cx);
+    /// Saves the database at the end of a branch. First runs the payments that waited for the global lock, unless another
+    /// transfer holds it.
+    fn save_and_spend(&self, mut database: Database, cx: &mut Context) {
+        if database.undo_log.is_empty() {
+            for xid in std::mem::take(&mut database.unspent) {
+                self.spend(&mut database, xid, cx);
+            }
+        }
+        cx.save(database);
+    }
+
+    /// Simulates another program that spends the money received from the transfer `xid`.
+    fn spend(&self, database: &mut Database, xid: PaymentId, cx: &mut Context) {
+        if database.bookings.get(&xid).is_some_and(|amount| *amount > Cents(0)) {
+            database.balance.0 -= self.spends.0;
+            database.spent.0 += self.spends.0;
+            call::spend(xid, self.spends, cx);
         }
     }
-    cx.save(database);
-}
-
-/// Simulates another program that spends the money received from the transfer `xid`.
-fn spend(database: &mut Database, xid: PaymentId, cx: &mut Context) {
-    let Some(amount) = database.bookings.get(&xid).copied().filter(|it| *it > Cents(0)) else {
-        return;
-    };
-    database.balance.0 -= amount.0;
-    database.spent.0 += amount.0;
-    call::spend(xid, amount, cx);
 }

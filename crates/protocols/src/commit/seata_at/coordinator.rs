@@ -32,6 +32,8 @@ pub(super) enum GlobalStatus {
     Committed,
     Rollbacking,
     Rollbacked,
+    /// A branch cannot be rolled back. Only a person could end this state.
+    RollbackFailed,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -78,6 +80,7 @@ impl GlobalStatus {
             GlobalStatus::Committed => Text::new("committed", "已提交"),
             GlobalStatus::Rollbacking => Text::new("undoing", "回滚中"),
             GlobalStatus::Rollbacked => Text::new("undone", "已回滚"),
+            GlobalStatus::RollbackFailed => Text::new("rollback failed", "回滚失败"),
         }
     }
 }
@@ -109,7 +112,9 @@ impl Actor for Coordinator {
                 GlobalStatus::Committing | GlobalStatus::Rollbacking => {
                     self.tell_branches(&mut missing, xid, cx)
                 }
-                GlobalStatus::Committed | GlobalStatus::Rollbacked => {}
+                GlobalStatus::Committed
+                | GlobalStatus::Rollbacked
+                | GlobalStatus::RollbackFailed => {}
             }
         }
         missing
@@ -136,6 +141,9 @@ impl Actor for Coordinator {
             }
             (Packet::Ended, Some(GlobalStatus::Committing | GlobalStatus::Rollbacking)) => {
                 rule!(self.on_ended(missing, from, *xid, cx))
+            }
+            (Packet::Unretryable, Some(GlobalStatus::Rollbacking)) => {
+                rule!(self.stop_rollback(missing, *xid, cx))
             }
             _ => Rule("ignore"),
         }
@@ -185,6 +193,7 @@ impl Actor for Coordinator {
             let stamp = match session.status {
                 GlobalStatus::Committed => Stamp::Done,
                 GlobalStatus::Rollbacked => Stamp::Refused,
+                GlobalStatus::RollbackFailed => Stamp::Wrong,
                 _ => Stamp::Open,
             };
             disk.push(items::transfer(*xid, session.status.what(), stamp));
@@ -299,12 +308,23 @@ impl Coordinator {
         }
     }
 
-    /// Answers the customer if the commit is decided or the rollback is complete.
+    /// Gives a rollback up for good. The branches that are left keep their changes and their global locks.
+    fn stop_rollback(&self, missing: &mut Missing, xid: PaymentId, cx: &mut Context) {
+        let fail = |session: &mut Session| session.status = GlobalStatus::RollbackFailed;
+        write(|sessions| sessions.0.get_mut(&xid).map(fail), cx);
+        missing.remove(&xid);
+        cx.cancel_timer(BranchTimeout(xid));
+        cx.happens(event::STOPS_ROLLBACK.of([xid.into()]));
+        self.answer(xid, cx);
+    }
+
+    /// Answers the customer if the commit is decided, or the rollback has ended.
     fn answer(&self, xid: PaymentId, cx: &mut Context) {
         let answer = match cx.disk().status(xid) {
             None | Some(GlobalStatus::Begin | GlobalStatus::Rollbacking) => return,
             Some(GlobalStatus::Committing | GlobalStatus::Committed) => Request::Done(xid),
             Some(GlobalStatus::Rollbacked) => Request::Declined(xid),
+            Some(GlobalStatus::RollbackFailed) => Request::Failed(xid),
         };
         cx.send(self.workload.gateway_of(xid), answer);
     }
@@ -319,8 +339,10 @@ impl Sessions {
 impl Session {
     /// Tells whether this transfer holds the global lock on the bank's row. The decision to commit releases all locks.
     fn locks(&self, bank: NodeId) -> bool {
-        matches!(self.status, GlobalStatus::Begin | GlobalStatus::Rollbacking)
-            && self.branches.contains(&bank)
+        matches!(
+            self.status,
+            GlobalStatus::Begin | GlobalStatus::Rollbacking | GlobalStatus::RollbackFailed
+        ) && self.branches.contains(&bank)
     }
 }
 

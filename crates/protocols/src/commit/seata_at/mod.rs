@@ -13,24 +13,29 @@
 //!
 //! If all banks have committed, the transfer is done: the locks are free, and the undo logs are deleted. If one has
 //! refused, or is late, the banks restore their before images, in reverse order. Each bank compares the row with both
-//! images. If the row matches the before image, there is nothing to undo.
+//! images. If the row matches the before image, there is nothing to undo. If it matches neither, the bank keeps its
+//! undo log, and answers that no retry can help (`SQLUndoDirtyException`). The coordinator then stops for good, in the
+//! status `RollbackFailed` (`SessionHelper.endRollbackFailed`). It tells no further bank, and keeps the global locks
+//! of all that are not rolled back.
 //!
 //! AT promises no isolation to readers: between two local commits an auditor sees half of the transfer.
 //!
 //! # The mistake
 //! `other-writes: plain`. Bob's money comes in, and another program spends it without asking for the global lock. Then
 //! the transfer is undone. The row is as it was before, so the bank undoes nothing, and alice has her money back:
-//! 100.00 was created from nothing.
+//! 100.00 was created from nothing. If `bob-spends` is less than he got, the row matches neither image, and the
+//! rollback fails.
 //!
 //! # What is not modelled
 //! In Seata the coordinator is a server of its own. A bank asks for the global lock 30 times in 300 ms, here 3 times.
-//! If the row matches neither image, Seata gives up, and a person must repair it; no write here causes that. Messages
-//! keep their order, so no bank has to remember that it was told to undo before it had done anything.
+//! Nobody repairs a failed rollback by hand. Messages keep their order, so no bank has to remember that it was told to
+//! undo before it had done anything.
 //!
 //! | here | in Seata |
 //! | --- | --- |
 //! | the coordinator syncs every write | the default file store flushes later (`FlushDiskMode`) |
 //! | after a restart, a rollback goes on at once | once the transaction is 130 s old (`handleRollbackingByScheduled`) |
+//! | a failed rollback and its locks outlast a restart | not with the file store (`SessionHolder.reload`) |
 //! | a conflict with a rollback is retried | an explicit local transaction fails at once (`LockKeyConflictFailFast`) |
 //! | other payments wait for the global lock | they fail after 30 retries (`LockRetryController`) |
 
@@ -61,7 +66,8 @@ pub(crate) static ENTRIES: &[Entry] = &[Entry {
         // All transfers share one coordinator, because it keeps the global locks.
         let workload = Workload { services: 1, ..Workload::of(settings) };
         let spends_at_once = settings.is_at(&words::OTHER_WRITES, "plain");
-        let bank = |customer| Branch { customer, spends_at_once };
+        let spends = Cents::whole(settings.count_of(&words::BOB_SPENDS) as i64);
+        let bank = |customer| Branch { customer, spends_at_once, spends };
         let timeout = settings.time_of(&words::GLOBAL_TIMEOUT);
         Nodes::new(workload, |_| Coordinator { workload, timeout }, bank).open(settings, &LAWS)
     },
@@ -100,6 +106,8 @@ enum Packet {
     Commit,
     Rollback,
     Ended,
+    /// The reply to `Rollback` if the row matches neither image.
+    Unretryable,
 }
 
 impl Dated for About {}
@@ -150,6 +158,11 @@ impl Worded for About {
             Packet::Ended => {
                 says!("BranchEnded xid={xid}", "tells {} that this is done", "告诉 {} 已处理")
             }
+            Packet::Unretryable => says!(
+                "RollbackFailed_Unretryable xid={xid}",
+                "tells {} that it can never undo its update",
+                "告诉 {} 回滚失败，重试也没有用"
+            ),
         }
     }
 
@@ -165,6 +178,7 @@ impl Worded for About {
             Packet::Commit => "COMMIT".into(),
             Packet::Rollback => "ROLLBACK".into(),
             Packet::Ended => phrase!("done", "已完成"),
+            Packet::Unretryable => phrase!("cannot undo", "无法回滚"),
         }
     }
 }

@@ -12,9 +12,9 @@ pub(super) const GLOSS: Text = Text::new(
     "每家银行立即在本地提交，并保留修改前的数据。转账有结果之前，全局锁不让别人修改这一行。",
 );
 
-pub(super) const QUANTITIES: [Quantity; 5] = {
+pub(super) const QUANTITIES: [Quantity; 6] = {
     let [banks, transfers, funds, ask_again] = WORKLOAD;
-    [GLOBAL_TIMEOUT, banks, transfers, funds, ask_again]
+    [GLOBAL_TIMEOUT, BOB_SPENDS, banks, transfers, funds, ask_again]
 };
 
 pub(super) const GLOBAL_TIMEOUT: Quantity = Quantity {
@@ -25,6 +25,16 @@ pub(super) const GLOBAL_TIMEOUT: Quantity = Quantity {
         "协调者等待各家银行多久，超时就回滚这笔转账。",
     ),
     range: Range::Time { default: Span::s(60), least: Span::ms(100), most: Span::s(600) },
+};
+
+pub(super) const BOB_SPENDS: Quantity = Quantity {
+    name: "bob-spends",
+    title: Text::new("Bob spends", "bob 花掉的金额"),
+    gloss: Text::new(
+        "How much of the 100.00 another program takes out again. After a part, the row matches neither image.",
+        "收到的 100.00 里，有多少被另一个程序花掉。只花一部分时，数据与前后镜像都不一致。",
+    ),
+    range: Range::Count { default: 100, least: 1, most: 100 },
 };
 
 pub(super) const SWITCHES: [Switch; 1] = [OTHER_WRITES];
@@ -49,8 +59,8 @@ pub(super) const OTHER_WRITES: Switch = Switch {
             "plain",
             Text::new("do not ask", "不申请"),
             Text::new(
-                "If the transfer is undone after that, the row looks as if nothing had to be undone.",
-                "之后如果转账要回滚，这一行看上去就像不需要回滚一样。",
+                "A rollback after that either finds nothing to undo, or fails and keeps its locks.",
+                "之后如果要回滚，要么误以为无需回滚，要么回滚失败、全局锁不释放。",
             ),
         ),
     ],

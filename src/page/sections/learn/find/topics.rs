@@ -294,6 +294,15 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
         "saga timeout, saga deadline, saga gives up, barrier, DTM, empty compensation, late step, Saga 超时, 子事务屏障, 空补偿",
         &["the-saga-that-gave-up", "the-try-that-came-late"],
     ),
+    (
+        "compensation fails, failed compensation, refund fails, undo fails, continueWithError, dead letter, \
+         补偿失败, 退款失败, 人工介入, 死信",
+        &["the-refund-that-bounced"],
+    ),
+    (
+        "rollback fails, dirty undo log, 回滚失败",
+        &["the-refund-that-bounced", "the-undo-that-undid-nothing"],
+    ),
     ("inbox, slow webhook, 收件箱, 回调 异步处理", &["shipped-twice"]),
     (
         "optimistic lock, pessimistic lock, row lock, for update, 乐观锁, 悲观锁, 行锁",
