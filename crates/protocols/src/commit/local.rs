@@ -115,7 +115,7 @@ impl Worded for Request {
 pub(crate) const BOOKING: Text = Text::new("booking {}", "记账 {}");
 /// An amount, and the key that it was booked with.
 pub(crate) const KEYED: Text = Text::new("{}, key {}", "{}，幂等键 {}");
-const CLOSED_ACCOUNT: Text = Text::new("closed account", "已注销的账户");
+const CLOSED: Text = Text::new("closed", "已注销");
 
 /// The moment at which a customer's account is closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -282,7 +282,9 @@ impl LocalBank {
 
     pub(crate) fn rows(&self, ledger: &Ledger) -> Vec<Row> {
         let mut rows = ledger.rows(&self.customer);
-        rows.extend(self.is_closed(ledger).then(|| Row::new(CLOSED_ACCOUNT, self.customer.owner)));
+        rows.extend(
+            self.is_closed(ledger).then(|| Row::new(phrase!("account status", "账户状态"), CLOSED)),
+        );
         rows
     }
 
@@ -292,7 +294,7 @@ impl LocalBank {
         if self.is_closed(ledger) {
             let (status, stamp) = match ledger.bookings.iter().any(|(key, _)| key.undo) {
                 true => (phrase!("a new one", "已换新账户"), Stamp::Done),
-                false => (phrase!("closed", "已注销"), Stamp::Refused),
+                false => (CLOSED.into(), Stamp::Refused),
             };
             items.insert(1, Slip::new(phrase!("account", "账户"), status, stamp).into());
         }

@@ -44,8 +44,7 @@ impl Debt {
     /// Returns the refund's stamp in the saga's plan.
     pub(super) fn stamp(self) -> Stamp {
         match self {
-            Debt::Swallowed => Stamp::Wrong,
-            Debt::Recorded => Stamp::Refused,
+            Debt::Swallowed | Debt::Recorded => Stamp::Refused,
             Debt::Repaying => Stamp::Open,
             Debt::Repaid => Stamp::Done,
         }
