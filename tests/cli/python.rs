@@ -148,14 +148,14 @@ fn a_doubt_leaves_the_laws_as_the_search_found_them() {
 #[test]
 fn a_module_that_is_not_simulated_is_refused_at_its_first_use() {
     for (import, usage, why) in [
-        ("import asyncio", "asyncio.sleep(1)", "the module asyncio is not simulated"),
+        ("import asyncio", "asyncio.gather()", "asyncio.gather is not simulated"),
         ("import psycopg2.pool as pool", "print(pool)", "there is no database here"),
         ("import redis.asyncio", "redis.asyncio.Redis()", "redis.asyncio is not simulated"),
         ("from time import tzset", "tzset()", "time.tzset is not simulated"),
         (
-            "from asyncio import TimeoutError",
+            "from concurrent.futures import TimeoutError",
             "raise TimeoutError",
-            "the module asyncio is not simulated",
+            "the module concurrent is not simulated",
         ),
         ("from . import keys", "keys.of(order)", "a program is one file here"),
     ] {
@@ -165,6 +165,22 @@ fn a_module_that_is_not_simulated_is_refused_at_its_first_use() {
     }
     let asks = "try:\n    import ujson\nexcept ImportError:\n    ujson = None\n\ndef pay(order):\n    pass\n";
     assert!(said(&explore("import.py", asks)).contains("Cannot tell: line 2"));
+}
+
+#[test]
+fn a_key_expires_at_its_date_however_late_the_command_comes() {
+    let script = |until: &str, times: u8| {
+        format!(
+            "run lock/python\nset persistence fsync-always\nat 0s slow worker-a -> redis 10s\nat 0s submit order 42\n\
+             play until {until}\nexpect redis expires {times} times\n\nprogram\n\
+             import time, redis\n\ndef pay(order):\n    \
+             date, client = int(time.time()) + 30, redis.Redis(socket_timeout=None)\n    \
+             client.incr('tries')\n    client.set('lock', 1, nx=True, exat=date)\n    \
+             time.sleep(600)\n"
+        )
+    };
+    crate::common::as_expected(&script("29s", 0));
+    crate::common::as_expected(&script("31s", 1));
 }
 
 #[test]

@@ -12,17 +12,17 @@ use crate::value::Value;
 use crate::{Interpreter, Run};
 
 const TYPES: &[&str] = words! {
-    str int bytes float bool list dict tuple set type super range property classmethod staticmethod
+    str int bytes float bool list dict tuple set frozenset type super range property classmethod staticmethod
 };
 
 const FUNCTIONS: &[&str] = words! {
     isinstance len _host getattr hasattr setattr abs callable chr divmod format hash issubclass iter next ord pow
-    print repr round _blank_object _digest _in_any_order _math _note_unset _resume
+    print repr round _blank_object _digest _in_any_order _math _note_unset _resume _run_event_loop
 };
 
 /// The other names that CPython has built in, besides those like `__file__`.
 const LACKING: &[&str] = words! {
-    aiter anext ascii breakpoint bytearray compile complex copyright credits delattr dir eval exec exit frozenset
+    aiter anext ascii breakpoint bytearray compile complex copyright credits delattr dir eval exec exit
     globals help id input license locals memoryview open quit slice Ellipsis BaseExceptionGroup ExceptionGroup
     BufferError ChildProcessError FloatingPointError IndentationError IsADirectoryError NotADirectoryError
     ProcessLookupError ReferenceError StopAsyncIteration SystemError TabError UnicodeTranslateError BytesWarning
@@ -180,6 +180,11 @@ impl<'p> Interpreter<'p> {
             ("tuple", [all]) => self.items(all).and_then(|items| self.tuple(items))?,
             ("set", []) => self.set_of(vec![])?,
             ("set", [all]) => self.items_in_any_order(all).and_then(|items| self.set_of(items))?,
+            ("frozenset", []) => self.new_set(vec![], true)?,
+            ("frozenset", [set @ Value::Set(table)]) if table.is_frozen => set.clone(),
+            ("frozenset", [all]) => {
+                self.items_in_any_order(all).and_then(|items| self.new_set(items, true))?
+            }
             ("range", _) => return Ok(range(arguments).map(|range| Value::Range(Rc::new(range)))),
             ("type", [one]) => self.type_of(one)?,
             ("super", [class, of]) => self.explicit_super(class, of)?,
@@ -299,6 +304,7 @@ impl<'p> Interpreter<'p> {
                 self.items_in_any_order(set).and_then(|items| self.list(items)).map(Some)
             }
             ("_in_any_order", [other]) => Ok(Some(other.clone())),
+            ("_run_event_loop", [main]) => self.run_event_loop(main).map(Some),
             // Gives a tuple with the next value, or an empty one.
             ("_resume", [Value::Generator(generator), error @ ..]) => {
                 let value = self.resume(generator, error.first().cloned())?;

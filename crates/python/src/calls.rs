@@ -26,7 +26,7 @@ impl<'p> Interpreter<'p> {
         env: &Env<'p>,
     ) -> Run<'p, ()> {
         let decorators = self.decorators(&it.decorator_list, env)?;
-        let body = if it.is_async { Body::Async } else { Body::Block(&it.body) };
+        let body = if it.is_async { Body::Async(&it.body) } else { Body::Block(&it.body) };
         let function =
             self.function(&it.name, Some(&it.parameters), body, it.start().into(), env)?;
         let function = self.decorate(function, decorators)?;
@@ -135,18 +135,19 @@ impl<'p> Interpreter<'p> {
                 Err(stop) => Err(stop),
             },
             Body::Lambda(body) => self.eval(body, &env),
-            Body::Async => self.async_call(function),
+            Body::Async(_) if names.yields => self.async_generator(function),
+            Body::Async(body) => self.coroutine(body, function.offset, env),
         };
         self.reset(mark);
         result
     }
 
-    fn async_call(&mut self, function: &Function<'p>) -> Run<'p> {
+    fn async_generator(&mut self, function: &Function<'p>) -> Run<'p> {
         // If it is `pay`, no line of the program is under way.
         if self.at.is_empty() {
             self.at.push((function.env.file, TextRange::empty(function.offset.into())));
         }
-        self.unsupported(format!("calling the async function {}()", function.name))
+        self.unsupported(format!("the async generator {}()", function.name))
     }
 
     #[inline(never)]

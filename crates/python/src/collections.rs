@@ -184,7 +184,7 @@ impl<'p> Interpreter<'p> {
     ) -> Run<'p, Option<Value<'p>>> {
         match (name, arguments) {
             ("add", [one]) => self.insert(table, one.clone(), Value::None)?,
-            ("discard" | "remove", [Value::Set(_)]) => return Ok(None),
+            ("discard" | "remove", [Value::Set(item)]) if !item.is_frozen => return Ok(None),
             ("discard" | "remove", [one]) => {
                 if self.remove(table, one)?.is_none() && name == "remove" {
                     return self.fail_with("KeyError", vec![one.clone()]);
@@ -195,16 +195,18 @@ impl<'p> Interpreter<'p> {
                 more.into_iter().try_for_each(|one| self.insert(table, one, Value::None))?;
             }
             ("clear", []) => table.clear(),
+            ("copy", []) if table.is_frozen => return Ok(Some(Value::Set(Rc::clone(table)))),
             ("copy", []) => {
                 return self.combine_sets(Operator::BitOr, table, &Table::default()).map(Some);
             }
-            ("union" | "intersection" | "difference" | "issubset", [other]) => {
+            ("union" | "intersection" | "difference" | "issubset" | "issuperset", [other]) => {
                 let this = Value::Set(Rc::clone(table));
                 let other = self.items_in_any_order(other).and_then(|items| self.set_of(items))?;
                 let result = match name {
                     "union" => self.binary(Operator::BitOr, &this, &other),
                     "intersection" => self.binary(Operator::BitAnd, &this, &other),
                     "difference" => self.binary(Operator::Sub, &this, &other),
+                    "issuperset" => self.compare(CmpOp::GtE, &this, &other),
                     _ => self.compare(CmpOp::LtE, &this, &other),
                 };
                 return result.map(Some);
@@ -221,7 +223,7 @@ impl<'p> Interpreter<'p> {
         left: &Table<'p>,
         right: &Table<'p>,
     ) -> Run<'p> {
-        let mut items = Vec::new();
+        let (mut items, is_frozen) = (Vec::new(), left.is_frozen);
         // Of two equal items, such as 1 and 1.0, CPython's `&` keeps that of the smaller set.
         let (left, right) = if op == Operator::BitAnd && right.len() <= left.len() {
             (right, left)
@@ -241,6 +243,6 @@ impl<'p> Interpreter<'p> {
                 }
             }
         }
-        self.set_of(items)
+        self.new_set(items, is_frozen)
     }
 }

@@ -51,7 +51,9 @@ pub(super) fn is_same<'p>(left: &Value<'p>, right: &Value<'p>) -> bool {
         (Value::Object(a), Value::Object(b)) => Rc::ptr_eq(a, b),
         (Value::Module(a), Value::Module(b)) => Rc::ptr_eq(a, b),
         (Value::Cursor(a), Value::Cursor(b)) => Rc::ptr_eq(a, b),
-        (Value::Generator(a), Value::Generator(b)) => Rc::ptr_eq(a, b),
+        (Value::Generator(a), Value::Generator(b)) | (Value::Coroutine(a), Value::Coroutine(b)) => {
+            Rc::ptr_eq(a, b)
+        }
         (Value::Marker(a), Value::Marker(b)) => {
             a == b && matches!(a, Marker::NotImplemented | Marker::Ellipsis)
         }
@@ -74,6 +76,7 @@ fn has_identity(value: &Value) -> bool {
             | Value::Module(_)
             | Value::Cursor(_)
             | Value::Generator(_)
+            | Value::Coroutine(_)
     )
 }
 
@@ -249,6 +252,9 @@ impl<'p> Interpreter<'p> {
             }
             (Value::Bytes(_), Value::Int(0..=255)) | (Value::Tuple(_) | Value::List(_), _) => {
                 self.search(all, one)
+            }
+            (Value::Set(table), Value::Set(item)) if item.is_frozen => {
+                Ok(self.get(table, one)?.is_some())
             }
             (Value::Bytes(_), Value::Int(_) | Value::Bool(_)) | (Value::Set(_), Value::Set(_)) => {
                 self.unsupported("this use of `in`")

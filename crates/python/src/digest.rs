@@ -234,7 +234,9 @@ impl<'p> Digest<'p> {
             }
             Value::Module(env) => self.env(env),
             Value::Cursor(cursor) => self.object(cursor, Value::Cursor),
-            Value::Generator(generator) => self.object(generator, Value::Generator),
+            Value::Generator(generator) | Value::Coroutine(generator) => {
+                self.object(generator, Value::Generator)
+            }
             Value::Marker(marker) => self.bytes.push(*marker as u8),
         }
     }

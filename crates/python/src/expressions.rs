@@ -72,6 +72,9 @@ impl<'p> Interpreter<'p> {
                 self.attribute(&of, &it.attr)
             }
             Expr::Subscript(it) => self.eval_subscript(it, env),
+            Expr::Await(awaited) => {
+                self.eval(&awaited.value, env).and_then(|value| self.wait_for(&value))
+            }
             Expr::Compare(it) => self.eval_comparison(it, env),
             Expr::BoolOp(it) => self.eval_logic(it, env),
             Expr::BinOp(it) => {

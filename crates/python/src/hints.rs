@@ -21,6 +21,9 @@ pub(super) fn instead_of_module(name: &str, is_transfer: bool) -> &'static str {
 /// For `of.name`, where `of` is a module or a class.
 pub(super) fn instead_of_attribute(of: &str) -> &'static str {
     match of {
+        "asyncio" => {
+            "coroutines run only in turn here, so await each, or use --python for real tasks"
+        }
         "banks" => "there are north, south, log and Refused",
         "bank" => "there are bank.is_paid(order) and bank.charge(order, key=None, token=None)",
         _ => REMEDY,

@@ -85,7 +85,9 @@ impl<'p> Interpreter<'p> {
 
     fn pay(&mut self, order: Value<'p>, module: &Env<'p>) -> Run<'p, Ending> {
         let result = if module.variables.has("pay") {
-            self.look_up("pay", module).and_then(|pay| self.call(&pay, vec![order], vec![]))
+            let called =
+                self.look_up("pay", module).and_then(|pay| self.call(&pay, vec![order], vec![]));
+            called.and_then(|result| self.awaited_if_async(result))
         } else {
             self.fail("NameError", "define a function pay(order)")
         };

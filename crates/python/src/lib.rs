@@ -20,6 +20,7 @@ mod calls;
 mod classes;
 mod collections;
 mod comparisons;
+mod coroutines;
 mod coverage;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cpython;
@@ -49,6 +50,7 @@ mod scopes;
 mod statements;
 mod strings;
 mod subscripts;
+mod syntax_errors;
 mod table;
 mod transfer;
 mod value;

@@ -187,7 +187,7 @@ impl<'p> Interpreter<'p> {
                     function.attributes.take();
                     empty(&function.env);
                 }
-                Value::Generator(generator) => {
+                Value::Generator(generator) | Value::Coroutine(generator) => {
                     generator.path.take();
                     empty(&generator.env);
                 }

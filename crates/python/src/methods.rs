@@ -14,6 +14,9 @@ pub(super) fn find(of: &Value, name: &str) -> Option<&'static str> {
         isalnum isalpha isascii isdigit islower isspace istitle isupper ljust lstrip maketrans partition
         removeprefix removesuffix rfind rindex rjust rpartition rsplit rstrip splitlines swapcase title translate zfill
     };
+    const OF_SETS: &[&str] = words! {
+        copy difference intersection isdisjoint issubset issuperset symmetric_difference union
+    };
     let (own, shared): (&[&str], &[&str]) = match of {
         Value::Str(_) => (
             words! { encode format casefold format_map isdecimal isidentifier isnumeric isprintable },
@@ -32,12 +35,12 @@ pub(super) fn find(of: &Value, name: &str) -> Option<&'static str> {
             words! { get items clear copy fromkeys keys pop popitem setdefault update values },
             &[],
         ),
+        Value::Set(table) if table.is_frozen => (&[], OF_SETS),
         Value::Set(_) => (
             words! {
-                add clear copy difference difference_update discard intersection intersection_update isdisjoint
-                issubset issuperset pop remove symmetric_difference symmetric_difference_update union update
+                add clear difference_update discard intersection_update pop remove symmetric_difference_update update
             },
-            &[],
+            OF_SETS,
         ),
         Value::Property(..) => (words! { setter }, &[]),
         Value::Native("bytes") => (words! { fromhex }, &[]),

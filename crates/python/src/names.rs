@@ -51,9 +51,8 @@ impl<'p> Names<'p> {
             names.first = first.map(|it| it.name().as_str());
         }
         match function.body {
-            Body::Block(body) => names.visit_body(body),
+            Body::Block(body) | Body::Async(body) => names.visit_body(body),
             Body::Lambda(body) => names.visit_expr(body),
-            Body::Async => {}
         }
         names.local.sort_unstable();
         names.local.dedup();

@@ -56,6 +56,7 @@ impl<'p> Interpreter<'p> {
         right: &Value<'p>,
     ) -> Run<'p> {
         let method = match (op, left, right) {
+            (_, Value::Set(table), _) if table.is_frozen => return self.binary(op, left, right),
             (Operator::Add, Value::List(_), _) => "extend",
             (Operator::BitOr, Value::Dict(_), _)
             | (Operator::BitOr, Value::Set(_), Value::Set(_)) => "update",

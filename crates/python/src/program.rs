@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use ruff_python_ast::visitor::{self, Visitor};
-use ruff_python_ast::{Expr, Parameters, Stmt};
+use ruff_python_ast::{Expr, Parameters, PySourceType, Stmt, StmtFor, StmtWith};
 use ruff_text_size::{Ranged, TextSize};
 
-use crate::{gaps, hints, nesting, pasted};
+use crate::{gaps, nesting, pasted, syntax_errors};
 
 pub(super) struct Program {
     pub text: String,
@@ -43,16 +43,11 @@ fn read(text: &str) -> Result<Vec<Stmt>, Unreadable> {
         let why = "this is nested too deeply: put parts of it into variables or functions".into();
         return Err(Unreadable { why, offset, is_gap: true });
     }
-    let parsed = ruff_python_parser::parse_module(text).map_err(|error| {
-        let offset = u32::from(error.location.start());
-        let rest = text.get(offset as usize..).and_then(|rest| rest.lines().next());
-        let mut signs = rest.unwrap_or_default().chars();
-        let why = match signs.find_map(|sign| Some((sign, hints::instead_of_sign(sign)?))) {
-            Some((sign, instead)) => format!("type '{instead}' instead of '{sign}'"),
-            None => error.error.to_string(),
-        };
-        Unreadable { why, offset, is_gap: false }
-    })?;
+    let parsed = ruff_python_parser::parse_unchecked_source(text, PySourceType::Python);
+    if let Some(error) = parsed.errors().first() {
+        let (why, offset) = syntax_errors::explain(text, error, parsed.tokens());
+        return Err(Unreadable { why, offset, is_gap: false });
+    }
     let body: Vec<Stmt> = parsed.into_syntax().body.into_iter().collect();
     let mut check = Check::default();
     check.visit_body(&body);
@@ -64,6 +59,10 @@ fn read(text: &str) -> Result<Vec<Stmt>, Unreadable> {
 #[derive(Clone, Copy, Default)]
 struct Around {
     function: bool,
+    /// Whether the innermost function is an `async def`.
+    is_async: bool,
+    /// Whether this is a generator expression, which an `await` would make asynchronous.
+    generator: bool,
     a_loop: bool,
     /// Where the innermost class starts.
     class: Option<TextSize>,
@@ -112,10 +111,19 @@ impl<'p> Visitor<'p> for Check<'p> {
             Stmt::FunctionDef(it) => {
                 self.visit_name(&it.name, at);
                 self.visit_parameters(&it.parameters);
-                self.inside(Around { function: true, a_loop: false, ..around }, &it.body);
+                self.inside(
+                    Around { function: true, is_async: it.is_async, a_loop: false, ..around },
+                    &it.body,
+                );
             }
             Stmt::ClassDef(it) => {
                 self.inside(Around { class: Some(at), ..Around::default() }, &it.body);
+            }
+            Stmt::For(StmtFor { is_async: true, .. })
+            | Stmt::With(StmtWith { is_async: true, .. })
+                if !around.is_async =>
+            {
+                self.report(at, "`async` needs an `async def` around it", false);
             }
             Stmt::For(it) => self.visit_loop(&it.iter, &it.body, &it.orelse),
             Stmt::While(it) => self.visit_loop(&it.test, &it.body, &it.orelse),
@@ -130,16 +138,25 @@ impl<'p> Visitor<'p> for Check<'p> {
     }
 
     fn visit_expr(&mut self, expression: &'p Expr) {
-        let at = expression.start();
+        let (around, at) = (self.around, expression.start());
         match expression {
             Expr::Name(it) => self.visit_name(&it.id, at),
             Expr::Attribute(it) => self.visit_name(&it.attr, at),
             Expr::Yield(_) | Expr::YieldFrom(_) if !self.around.function => {
                 self.report(at, "'yield' outside function", false);
             }
+            Expr::Await(_) if around.generator => {
+                self.report(at, &gaps::not_simulated("`await` in a generator expression"), true);
+            }
+            Expr::Await(_) if !around.is_async => {
+                self.report(at, "`await` needs an `async def` around it", false);
+            }
+            Expr::Generator(_) => self.around.generator = true,
+            Expr::Lambda(_) => self.around.is_async = false,
             _ => {}
         }
         visitor::walk_expr(self, expression);
+        self.around = around;
     }
 
     fn visit_parameters(&mut self, parameters: &'p Parameters) {

@@ -94,7 +94,10 @@ impl<'p> Interpreter<'p> {
                 Some(self.enclosed(value, Rc::as_ptr(items).cast(), "(", ")")?)
             }
             Value::List(items) => Some(self.enclosed(value, Rc::as_ptr(items).cast(), "[", "]")?),
-            Value::Set(table) if table.len() == 0 => Some("set()".into()),
+            Value::Set(table) if table.len() == 0 => Some(format!("{}()", value.type_name())),
+            Value::Set(table) if table.is_frozen => {
+                Some(self.enclosed(value, Rc::as_ptr(table).cast(), "frozenset({", "})")?)
+            }
             Value::Set(table) | Value::Dict(table) => {
                 Some(self.enclosed(value, Rc::as_ptr(table).cast(), "{", "}")?)
             }

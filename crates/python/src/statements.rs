@@ -1,7 +1,8 @@
 //! Runs statements. Those that contain others can be left by a `yield` and entered again: see [`super::generators`].
 
 use ruff_python_ast::{
-    Expr, Stmt, StmtAssert, StmtFor, StmtIf, StmtImport, StmtImportFrom, StmtWhile, WithItem,
+    Expr, Stmt, StmtAssert, StmtFor, StmtIf, StmtImport, StmtImportFrom, StmtWhile, StmtWith,
+    WithItem,
 };
 use ruff_text_size::Ranged;
 
@@ -73,7 +74,8 @@ impl<'p> Interpreter<'p> {
             Stmt::If(it) => self.branch(it, env),
             Stmt::While(it) => self.repeat(it, env),
             Stmt::For(it) if !it.is_async => self.for_each(it, env),
-            Stmt::With(it) if !it.is_async => self.with(&it.items, &it.body, env),
+            Stmt::For(_) => self.unsupported("`async for`"),
+            Stmt::With(with) => self.with(&with.items, with, env),
             Stmt::Try(it) if !it.is_star => self.attempt(it, env),
             Stmt::Raise(it) => self.raise(it, env),
             Stmt::Assert(it) => self.assert(it, env),
@@ -172,24 +174,29 @@ impl<'p> Interpreter<'p> {
         }
     }
 
-    fn with(&mut self, items: &'p [WithItem], body: &'p [Stmt], env: &Env<'p>) -> Run<'p, ()> {
-        let Some((item, rest)) = items.split_first() else { return self.block(body, env) };
+    /// Enters the `items` that are left of a `with` statement, and runs its body.
+    fn with(&mut self, items: &'p [WithItem], with: &'p StmtWith, env: &Env<'p>) -> Run<'p, ()> {
+        let Some((item, rest)) = items.split_first() else { return self.block(&with.body, env) };
+        let call = |run: &mut Self, method: &Value<'p>, arguments| {
+            let result = run.call(method, arguments, vec![])?;
+            if with.is_async { run.wait_for(&result) } else { Ok(result) }
+        };
         let (exit, entered) = match self.resuming.pop() {
             Some(exit) => {
                 self.hold(&exit);
                 (exit, None)
             }
             None => {
-                let (enter, exit) = self.manager(&item.context_expr, env)?;
+                let (enter, exit) = self.manager(&item.context_expr, with.is_async, env)?;
                 self.hold(&exit);
-                (exit, Some(self.call(&enter, vec![], vec![])?))
+                (exit, Some(call(self, &enter, vec![])?))
             }
         };
         let result = match (&item.optional_vars, entered) {
             (Some(target), Some(entered)) => self.assign(target, &entered, env),
             _ => Ok(()),
         };
-        let result = result.and_then(|()| self.nested(|run| run.with(rest, body, env)));
+        let result = result.and_then(|()| self.nested(|run| run.with(rest, with, env)));
         if result.as_ref().is_err_and(|stop| !stop.runs_cleanup()) {
             return result.resume_with(&exit).guarded();
         }
@@ -199,21 +206,31 @@ impl<'p> Interpreter<'p> {
             }
             _ => vec![Value::None; 3],
         };
-        let swallows = self.clean_up(&result, |run| run.call(&exit, arguments, vec![]))?;
+        let swallows = self.clean_up(&result, |run| call(run, &exit, arguments))?;
         match result {
             Err(Stop::Raise(_)) if self.truth(&swallows)? => Ok(()),
             result => result,
         }
     }
 
-    /// Computes a context manager, and returns its `__enter__` and `__exit__`.
+    /// Computes a context manager, and returns its methods to enter and to exit.
     #[inline(never)]
-    fn manager(&mut self, manager: &'p Expr, env: &Env<'p>) -> Run<'p, (Value<'p>, Value<'p>)> {
+    fn manager(
+        &mut self,
+        manager: &'p Expr,
+        is_async: bool,
+        env: &Env<'p>,
+    ) -> Run<'p, (Value<'p>, Value<'p>)> {
+        let (enter, exit, kind) = match is_async {
+            true => ("__aenter__", "__aexit__", "asynchronous "),
+            false => ("__enter__", "__exit__", ""),
+        };
         let manager = self.eval(manager, env)?;
-        let methods = self.special(&manager, "__enter__")?.zip(self.special(&manager, "__exit__")?);
+        let methods = self.special(&manager, enter)?.zip(self.special(&manager, exit)?);
         methods.map(Ok).unwrap_or_else(|| {
             let name = manager.type_name();
-            let why = format!("'{name}' object does not support the context manager protocol");
+            let why =
+                format!("'{name}' object does not support the {kind}context manager protocol");
             self.mismatch("`with` on", &[&manager], why)
         })
     }

@@ -53,7 +53,7 @@ impl<'p> Interpreter<'p> {
                 Ok(range.get(at as i128).map_or(Value::None, Value::Int))
             }
             Value::Marker(Marker::Annotation)
-            | Value::Native("list" | "dict" | "set" | "tuple" | "type") => {
+            | Value::Native("list" | "dict" | "set" | "frozenset" | "tuple" | "type") => {
                 Ok(Value::Marker(Marker::Annotation))
             }
             _ => self.item_of_object(of, "__getitem__", vec![key.clone()], "is not subscriptable"),

@@ -19,6 +19,8 @@ pub(super) struct Table<'p> {
     version: Cell<u64>,
     /// Whether it stands in for `__dict__`, so that a change would be lost.
     pub is_copy: Cell<bool>,
+    /// Whether it is a `frozenset`, which has no methods that change it.
+    pub is_frozen: bool,
 }
 
 struct Entry<'p> {
@@ -61,7 +63,11 @@ impl<'p> Interpreter<'p> {
     }
 
     pub(super) fn set_of(&mut self, items: Vec<Value<'p>>) -> Run<'p> {
-        let table = Rc::new(Table::default());
+        self.new_set(items, false)
+    }
+
+    pub(super) fn new_set(&mut self, items: Vec<Value<'p>>, is_frozen: bool) -> Run<'p> {
+        let table = Rc::new(Table { is_frozen, ..Table::default() });
         let set = self.keep(0, Value::Set(Rc::clone(&table)))?;
         items.into_iter().try_for_each(|item| self.insert(&table, item, Value::None))?;
         Ok(set)
@@ -140,6 +146,10 @@ impl<'p> Interpreter<'p> {
             Value::Tuple(items) => items.iter().try_fold(0i64, |hash, item| {
                 Ok(hash.wrapping_mul(1_000_003).wrapping_add(self.nested(|run| run.hash(item))?))
             }),
+            Value::Set(table) if table.is_frozen => {
+                self.spend(table.len() / HASHES_OF_A_STEP)?;
+                Ok(table.entries.borrow().iter().fold(0, |hash, entry| hash ^ entry.hash))
+            }
             Value::Object(object) => match object.class.find("__hash__") {
                 None => value.mixed_in().map_or(Ok(0), |plain| self.hash(&plain)),
                 Some(Value::None) => self.unhashable(value),

@@ -53,7 +53,10 @@ impl<'p> Interpreter<'p> {
     pub(super) fn transfer(&mut self, request: &Value<'p>, module: &Env<'p>) -> Run<'p, Ending> {
         let result = if module.variables.has("transfer") {
             let id = self.items(request)?;
-            self.look_up("transfer", module).and_then(|function| self.call(&function, id, vec![]))
+            let called = self
+                .look_up("transfer", module)
+                .and_then(|function| self.call(&function, id, vec![]));
+            called.and_then(|result| self.awaited_if_async(result))
         } else {
             self.fail("NameError", "define a function transfer(id)")
         };

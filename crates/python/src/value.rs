@@ -31,6 +31,7 @@ pub(super) enum Value<'p> {
     Bytes(Rc<[u8]>),
     Tuple(Rc<[Value<'p>]>),
     List(List<'p>),
+    /// A `set` or a `frozenset`.
     Set(Rc<Table<'p>>),
     Dict(Rc<Table<'p>>),
     View(View, Rc<Table<'p>>),
@@ -53,6 +54,8 @@ pub(super) enum Value<'p> {
     Module(Env<'p>),
     Cursor(Rc<Cursor<'p>>),
     Generator(Rc<Generator<'p>>),
+    /// The result of calling an `async def`. Like a generator, it is code with its variables.
+    Coroutine(Rc<Generator<'p>>),
     Marker(Marker),
 }
 
@@ -82,8 +85,8 @@ pub(super) enum Marker {
 pub(super) enum Body<'p> {
     Block(&'p [Stmt]),
     Lambda(&'p Expr),
-    /// An `async def`, which can be defined but not called.
-    Async,
+    /// The body of an `async def`.
+    Async(&'p [Stmt]),
 }
 
 pub(super) struct Function<'p> {
@@ -165,6 +168,7 @@ impl<'p> Value<'p> {
             Value::Bytes(_) => "bytes",
             Value::Tuple(_) => "tuple",
             Value::List(_) => "list",
+            Value::Set(table) if table.is_frozen => "frozenset",
             Value::Set(_) => "set",
             Value::Dict(_) => "dict",
             Value::View(View::Keys, _) => "dict_keys",
@@ -184,6 +188,7 @@ impl<'p> Value<'p> {
             Value::Module(_) | Value::Marker(Marker::Typing | Marker::Refused) => "module",
             Value::Cursor(_) => "iterator",
             Value::Generator(_) => "generator",
+            Value::Coroutine(_) => "coroutine",
             Value::Marker(Marker::NotImplemented) => "NotImplementedType",
             Value::Marker(Marker::Ellipsis) => "ellipsis",
             Value::Marker(Marker::Traceback) => "traceback",

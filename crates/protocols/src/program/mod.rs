@@ -103,6 +103,8 @@ pub fn use_real_python(source: &str, python: Arc<dyn RealPython>) {
 /// Names that read the time of day, besides those of the module `time`.
 const CLOCKS: [&str; 6] = ["now", "utcnow", "today", "uuid1", "uuid7", "time_ns"];
 
+const EXPIRY_AT_DATES: [&str; 4] = ["expireat", "pexpireat", "exat", "pxat"];
+
 /// The order with which a program is tried first.
 const FIRST_ORDER: i64 = 42;
 
@@ -263,6 +265,12 @@ impl Program {
             let lists_modules = line.starts_with("import ") && !line.contains(" as ");
             names.any(|name| name == "time" && !lists_modules || CLOCKS.contains(&name))
         })
+    }
+
+    /// Tells whether the program's source names a command or an option that lets a key of Redis expire at a date.
+    pub(crate) fn expires_at_dates(&self) -> bool {
+        let mut words = self.source().split(|sign: char| !sign.is_alphanumeric());
+        words.any(|word| EXPIRY_AT_DATES.iter().any(|name| word.eq_ignore_ascii_case(name)))
     }
 
     /// Returns the line and the error that prevent the program from starting: invalid syntax, an unknown import, or a

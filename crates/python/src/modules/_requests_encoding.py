@@ -54,10 +54,10 @@ def _form(fields: Any) -> str:
     pairs = []
     for name, values in fields.items() if isinstance(fields, dict) else fields:
         for value in values if isinstance(values, (list, tuple, dict)) else [values]:
-            if isinstance(value, (list, tuple, dict, set)) or kind(value) in ("range", "generator"):
+            if isinstance(value, (list, tuple, dict, set, frozenset)) or kind(value) in ("range", "generator"):
                 gap(f"a {kind(value)} in a form or query")
             if value is not None:
-                # An enum may be a str
+                # Str enums
                 parts = [_quote(it if isinstance(it, (str, bytes)) else str(it), _UNRESERVED + " ") for it in (name, value)]
                 pairs.append("=".join(parts).replace(" ", "+"))
     return "&".join(pairs)

@@ -30,7 +30,7 @@ const TEXTS: &[(&str, &str)] = texts! {
     "_requests_encoding" "_world" "bank" "base64" "contextlib" "dataclasses" "datetime" "functools" "hashlib" "hmac"
     "json" "logging" "math" "os" "random" "redis" "redis.backoff" "redis.client" "redis.exceptions" "redis.lock"
     "redis.retry" "requests" "requests.exceptions" "secrets" "socket" "string" "threading" "time" "uuid"
-    "banks" "abc" "contextlib.ExitStack" "enum"
+    "banks" "abc" "contextlib.ExitStack" "enum" "asyncio"
 };
 
 /// Only for annotations, which are not looked at.

@@ -7,7 +7,7 @@ use super::worker::{Context, Worker};
 use crate::connection::Starts;
 
 /// The value of `time.time()` when a run begins: 5 s before 2027 in UTC, so that hour, day and year soon change.
-const BEGINNING: f64 = 1_798_761_595.0;
+pub(super) const BEGINNING: f64 = 1_798_761_595.0;
 
 /// The seconds by which each worker's clock is ahead of the one before it.
 const AHEAD: f64 = 0.013_7;

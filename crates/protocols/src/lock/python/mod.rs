@@ -129,7 +129,8 @@ fn open(settings: &Settings) -> Simulation {
         Member::new(format!("worker-{}", worker_letter(NodeId(id))), Role::Worker, worker)
     }));
     let persistence = Persistence::of(settings);
-    members.push(Member::new("redis", Role::Server, Redis { persistence }));
+    let has_clock = program.expires_at_dates();
+    members.push(Member::new("redis", Role::Server, Redis { persistence, has_clock }));
     let declines = settings.choice_of(&CARD) == "declined";
     let forgets = settings.choice_of(&KEY_LIFE) == "one-day";
     members.push(Member::new("bank", Role::Bank, Bank { declines, forgets }));

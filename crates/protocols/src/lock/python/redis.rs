@@ -2,21 +2,26 @@
 //! holder.
 
 use faultline_kernel::services::redis::{Effects, Key, Keyspace, Reply, Request, Session, key_in};
-use faultline_kernel::{Clock, NodeId, Rule, rule};
+use faultline_kernel::{Clock, NodeId, Rare, Rule, rule};
 use litemap::LiteMap;
 
 use super::gap;
+use super::host::BEGINNING;
 use super::wire::{Command, LockChange, Replied, clipped};
 use crate::Glance;
 use crate::actor::{Actor, Cx, Message, Seen};
 use crate::card::{Card, Item};
 use crate::ledger::{Claim, Claimed, PaymentId, Score};
-use crate::lock::redis_server::{self, Expiries, Persistence, Stored, Timer, append, fsync};
+use crate::lock::redis_server::{
+    self, Expiries, Persistence, Stored, Timer, WallClock, append, fsync,
+};
 use crate::lock::{cards, event};
 use crate::program::call::Channel;
 
 pub(super) struct Redis {
     pub persistence: Persistence,
+    /// Whether the server knows the time of day, which `EXPIREAT` and its like need.
+    pub has_clock: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -37,7 +42,8 @@ impl Actor for Redis {
     type Timer = Timer;
 
     fn new_disk(&self) -> Stored {
-        Stored::default()
+        let clock = self.has_clock.then(|| WallClock::showing(BEGINNING as u64 * 1_000));
+        Stored { clock: Rare(clock), ..Stored::default() }
     }
 
     /// Loads the append-only file. The keys' TTLs kept running while Redis was down.
@@ -176,8 +182,9 @@ impl Redis {
     /// Tells the watching connections and the append-only file of a change.
     fn append(&self, memory: &mut Memory, effects: &Effects, cx: &mut Context) {
         memory.sessions.iter_mut().for_each(|(_, session)| session.notice(effects));
-        let stored = |cx: &Context| {
-            Stored::of(&memory.keyspace, |key| cx.remaining(Timer::Expiry(key.clone())))
+        let stored = |cx: &Context| Stored {
+            clock: cx.disk().clock,
+            ..Stored::of(&memory.keyspace, |key| cx.remaining(Timer::Expiry(key.clone())))
         };
         append(self.persistence, effects, stored, cx);
     }

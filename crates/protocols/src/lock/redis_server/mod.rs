@@ -22,6 +22,7 @@ pub(crate) use client::{
 };
 pub(crate) use stored::{
     Durability, FSYNC_ALWAYS, FSYNC_EVERYSEC, FSYNC_NO, NO_FILE, PERSISTENCE, Persistence, Stored,
+    WallClock,
 };
 pub(crate) use wire::{Ask, Call, Message, Timer, hold, lock_key};
 
@@ -286,6 +287,6 @@ impl<A: RedisNode> Deadlines for Expiries<'_, '_, '_, A> {
     }
 
     fn unix_ms(&self) -> Option<u64> {
-        None
+        self.cx.disk().clock.0.map(WallClock::unix_ms)
     }
 }

@@ -6,7 +6,7 @@
 use faultline_kernel::services::redis::append_only::Appendfsync;
 use faultline_kernel::services::redis::{Key, Keyspace};
 use faultline_kernel::text::Text;
-use faultline_kernel::{Countdown, Dated, Span};
+use faultline_kernel::{Countdown, Dated, Rare, Span};
 
 use crate::Row;
 use crate::settings::{Choice, Settings, Switch, choice};
@@ -60,6 +60,25 @@ pub(crate) struct Stored {
     pub keyspace: Keyspace,
     /// The remaining time to live of each key that has one. These keep counting down while Redis is down.
     pub dates: Vec<(Key, Countdown)>,
+    /// The machine's clock, if keys may expire at a date. A clock keeps the search from merging worlds.
+    pub clock: Rare<Option<WallClock>>,
+}
+
+/// The time of day, as the time that remains until a far date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) struct WallClock {
+    end_ms: u64,
+    left: Countdown,
+}
+
+impl WallClock {
+    pub(crate) fn showing(unix_ms: u64) -> WallClock {
+        WallClock { end_ms: unix_ms + Span::LONGEST.as_ms(), left: Countdown::of(Span::LONGEST) }
+    }
+
+    pub(super) fn unix_ms(self) -> u64 {
+        self.end_ms.saturating_sub(self.left.local().as_ms())
+    }
 }
 
 impl Stored {
@@ -86,11 +105,12 @@ impl Stored {
 
 impl Dated for Stored {
     fn is_dated(&self) -> bool {
-        !self.dates.is_empty()
+        !self.dates.is_empty() || self.clock.0.is_some()
     }
 
     fn each_date(&mut self, change: &mut dyn FnMut(&mut Countdown)) {
         self.dates.iter_mut().for_each(|(_, left)| change(left));
+        self.clock.0.iter_mut().for_each(|clock| change(&mut clock.left));
     }
 }
 

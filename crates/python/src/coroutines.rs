@@ -1,0 +1,72 @@
+//! `async def` and `await`, for coroutines that run in turn.
+//!
+//! With one task, nothing else can run while a coroutine waits. So `await` is a call that was put off, and no coroutine
+//! is ever suspended. Whatever would start a second task, such as `asyncio.gather`, is a gap.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use ruff_python_ast::Stmt;
+
+use crate::generators::{Code, Generator, State};
+use crate::scopes::Env;
+use crate::value::Value;
+use crate::{Interpreter, Run, Stop};
+
+impl<'p> Interpreter<'p> {
+    /// Makes the result of calling an `async def`, whose arguments are in `env`.
+    pub(super) fn coroutine(&mut self, body: &'p [Stmt], offset: u32, env: Env<'p>) -> Run<'p> {
+        let (code, state, path) =
+            (Code::Block(body), Cell::new(State::Waiting), RefCell::default());
+        self.keep(16, Value::Coroutine(Rc::new(Generator { code, offset, env, state, path })))
+    }
+
+    /// Runs a coroutine to its end.
+    #[inline(never)]
+    pub(super) fn wait_for(&mut self, value: &Value<'p>) -> Run<'p> {
+        let Value::Coroutine(coroutine) = value else {
+            if self.special(value, "__await__")?.is_some() {
+                return self.unsupported("`await` on an object with __await__");
+            }
+            let why = format!("object {} can't be used in 'await' expression", value.type_name());
+            return self.mismatch("`await` on", &[value], why);
+        };
+        let body = match (coroutine.state.get(), coroutine.code) {
+            (State::Waiting, Code::Block(body)) => body,
+            (State::Done, _) => {
+                return self.fail("RuntimeError", "cannot reuse already awaited coroutine");
+            }
+            _ => return self.unsupported("a coroutine that awaits itself"),
+        };
+        coroutine.state.set(State::Running);
+        let mark = self.mark();
+        self.hold(value);
+        self.scopes.push(Rc::clone(&coroutine.env));
+        let result = self.nested(|run| run.block(body, &coroutine.env));
+        self.reset(mark);
+        coroutine.state.set(State::Done);
+        match result {
+            Ok(()) => Ok(Value::None),
+            Err(Stop::Return(value)) => Ok(value),
+            Err(Stop::Raise(error)) if self.is_builtin_error(&error, "StopIteration") => {
+                self.unsupported("a StopIteration that leaves a coroutine")
+            }
+            Err(stop) => Err(stop),
+        }
+    }
+
+    /// Awaits the result of `pay` or `transfer` if it is a coroutine, as the worker's event loop does.
+    pub(super) fn awaited_if_async(&mut self, result: Value<'p>) -> Run<'p> {
+        if matches!(result, Value::Coroutine(_)) { self.wait_for(&result) } else { Ok(result) }
+    }
+
+    /// Runs a coroutine for `asyncio.run`, which fails inside another one.
+    pub(super) fn run_event_loop(&mut self, main: &Value<'p>) -> Run<'p> {
+        let is_running = |held: &Value| matches!(held, Value::Coroutine(coroutine) if coroutine.state.get() == State::Running);
+        if self.held.iter().any(is_running) {
+            let why = "asyncio.run() cannot be called from a running event loop";
+            return self.fail("RuntimeError", why);
+        }
+        self.wait_for(main)
+    }
+}

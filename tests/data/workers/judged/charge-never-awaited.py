@@ -1,0 +1,11 @@
+# Exit 2: the charge lacks its `await`, so the program never charges.
+import bank
+
+
+async def charge(order):
+    bank.charge(order, key=f"order-{order}")
+
+
+async def pay(order):
+    charge(order)
+    return True
