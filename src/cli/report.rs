@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use faultline_engine::run::undone::Undone;
 use faultline_engine::script::{
-    Expectation, LawReport, Lined, Performance, Script, Vocabulary, judge,
+    Expectation, LawReport, Lined, Performance, Script, Vocabulary, judge, log_lines,
 };
 use faultline_engine::words::{Lang, anomaly, narrate};
 use faultline_engine::{By, Misfire, Timeline};
@@ -22,6 +22,9 @@ pub(super) struct RunReport<'r> {
     pub(super) protocol: &'static str,
     /// The settings' values, as scripts write them.
     pub(super) settings: BTreeMap<&'static str, String>,
+    /// The given logs, as lines of a script.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub(super) logs: String,
     pub(super) seed: SeedReport,
     pub(super) steps: Steps<'r>,
     /// Whether the run ends in a cycle: nodes retry for ever, and nothing changes.
@@ -287,6 +290,7 @@ impl<'r> RunReport<'r> {
             arena: setup.entry.arena.id,
             protocol: setup.entry.id,
             settings: settings.map(|it| (it.name, it.value.to_string())).collect(),
+            logs: log_lines(setup),
             seed: match setup.seed {
                 Seed::Number(seed) => SeedReport::Number(seed),
                 Seed::Least => SeedReport::Word("least"),

@@ -59,7 +59,7 @@ fn write_head(out: &mut impl Write, report: &RunReport<'_>) -> io::Result<()> {
         SeedReport::Number(number) => number.to_string(),
         SeedReport::Word(word) => word.into(),
     };
-    writeln!(out, ", seed {seed}\n")
+    writeln!(out, ", seed {seed}\n{}", report.logs)
 }
 
 /// Writes a step, such as `  12     2.013774s worker-a  on_work           timer work  -> bank: POST /charges`.

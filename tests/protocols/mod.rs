@@ -12,6 +12,7 @@ mod late_replies;
 mod maekawa;
 mod message;
 mod own_transfer;
+mod raft_given_logs;
 mod raft_membership;
 mod redis_locks;
 mod twice;

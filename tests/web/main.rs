@@ -10,6 +10,7 @@ mod determinism;
 mod driver;
 mod faults;
 mod finding;
+mod given_logs;
 mod hand;
 mod lessons;
 mod links;

@@ -32,6 +32,8 @@ pub struct Descriptor {
     pub is_peer_lock: bool,
     /// Whether the protocol needs a majority of its replicas to make progress.
     pub needs_majority: bool,
+    /// The settings under which the protocol is that of its paper, if it can start from given logs.
+    pub as_in_paper: &'static [&'static str],
 }
 
 /// One line on what a protocol guarantees with its default settings, and under which condition.
@@ -78,6 +80,7 @@ impl Descriptor {
         formation: Formation::Plain,
         is_peer_lock: false,
         needs_majority: false,
+        as_in_paper: &[],
     };
 
     pub(super) const fn of(id: &'static str, guarantee: Guarantee) -> Descriptor {
@@ -119,6 +122,15 @@ impl Descriptor {
 
     pub(super) const fn by_majority(self) -> Descriptor {
         Descriptor { needs_majority: true, ..self }
+    }
+
+    pub(super) const fn taking_logs(self, as_in_paper: &'static [&'static str]) -> Descriptor {
+        Descriptor { as_in_paper, ..self }
+    }
+
+    /// Tells whether the protocol can start from [given logs](crate::settings::GivenLogs).
+    pub fn takes_logs(&self) -> bool {
+        !self.as_in_paper.is_empty()
     }
 
     fn all() -> impl Iterator<Item = (&'static Arena, &'static Descriptor)> {

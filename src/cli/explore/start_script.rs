@@ -19,7 +19,10 @@ pub(super) fn source(script: &str, python: &PythonOption) -> Result<Source, Stri
 pub(super) fn left_behind(written: &Setup, setup: &Setup) -> Option<String> {
     let changed = written.settings.changed().into_iter();
     let left = changed.filter(|it| setup.settings.get(it.name) != Some(it.value));
-    let left: Vec<String> = left.map(|setting| setting.to_string()).collect();
+    let mut left: Vec<String> = left.map(|setting| setting.to_string()).collect();
+    if !written.settings.logs().is_empty() && setup.settings.logs().is_empty() {
+        left.push("given logs".into());
+    }
     (!left.is_empty()).then(|| {
         format!(
             "ignoring the script's {}: {}/{} has no such setting",

@@ -48,6 +48,8 @@ pub enum Dialog {
     Class,
     /// Protocol and settings.
     Settings,
+    /// The table of the logs that a cluster starts from.
+    Logs,
     Glossary,
     /// The list of slides to jump to.
     Slides,

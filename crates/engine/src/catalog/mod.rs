@@ -5,7 +5,7 @@ mod draws;
 use faultline_kernel::text::Text;
 use faultline_kernel::{Rng, Seed};
 use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::Settings;
+use faultline_protocols::settings::{Setting, Settings, Value};
 use faultline_protocols::simulation::Simulation;
 
 pub use faultline_protocols::{ARENAS, Arena, Entry, Name};
@@ -89,6 +89,14 @@ impl Setup {
     /// Lists the assumptions that a good result for this setup depends on.
     pub fn assumptions(&self) -> Vec<Text> {
         self.entry.assumptions(&self.settings)
+    }
+
+    /// Tells whether a setting is a design mistake in this setup. A run from given logs asks about the protocol of the
+    /// paper, so there the paper's settings are none.
+    pub fn is_mistake(&self, setting: &Setting) -> bool {
+        matches!(setting.value, Value::Choice(choice) if choice.is_mistake)
+            && (self.settings.logs().is_empty()
+                || !self.entry.descriptor().as_in_paper.contains(&&*setting.to_string()))
     }
 
     /// Returns what puts this setup's own names into a text.

@@ -2,7 +2,7 @@
 
 use faultline_kernel::NodeId;
 use faultline_protocols::descriptor::Workload;
-use faultline_protocols::settings::{Setting, Value};
+use faultline_protocols::settings::Setting;
 
 use super::bounds::BudgetCost;
 use super::{Bounds, Chosen, Faults, Question, Way, after_script, at_the_start, tries_any_time};
@@ -24,9 +24,7 @@ impl Mistake {
         let descriptor = setup.entry.descriptor();
         let workload =
             |name: &str| descriptor.workloads.iter().find(|workload| workload.mistake == name);
-        let is_mistake =
-            |it: &Setting| matches!(it.value, Value::Choice(choice) if choice.is_mistake);
-        let settings = setup.settings.iter().filter(is_mistake).map(Some);
+        let settings = setup.settings.iter().filter(|setting| setup.is_mistake(setting)).map(Some);
         settings.chain(workload("").map(|_| None)).map(move |setting| {
             let name = setting.map(|it| it.to_string()).unwrap_or_default();
             let is_made_up_for =

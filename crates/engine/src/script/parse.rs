@@ -2,7 +2,7 @@
 
 use faultline_kernel::text::Said;
 use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::SettingError;
+use faultline_protocols::settings::{GivenLogs, SettingError};
 
 use super::cure::cure_line;
 use super::error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};
@@ -17,7 +17,7 @@ use super::task::{OF_A_QUESTION, TELLING, lesson_line};
 use super::variation::{Variation, VariationUse};
 use super::vocabulary::{Vocabulary, find_law, unknown};
 use super::words::{Line, Words};
-use super::{Lined, MOST_BYTES, MOST_LINES, Script, name_lines, replay_line};
+use super::{Lined, MOST_BYTES, MOST_LINES, Script, log_lines, name_lines, replay_line};
 use crate::catalog::{self, Entry, Setup};
 use crate::own_names::OwnNames;
 use crate::run::instruction::{Rule, Trigger};
@@ -53,12 +53,14 @@ fn read(
         replays_faults: false,
         earlier_parts: 0,
         own_names: instead.map(|setup| setup.names.clone()).unwrap_or_default(),
+        logs: GivenLogs::default(),
         variations: instead.is_none().then(Vec::new),
     };
     let mut names = Taken::default();
     let first = read_run(&mut reader, &runs[0], &mut names, instead, own);
     if let Some(first) = &first {
         reader.own_names.clone_from(&first.script.setup.names);
+        reader.logs.clone_from(first.script.setup.settings.logs());
     }
     let mut sequels = Vec::new();
     for run in &runs[1..] {
@@ -142,6 +144,7 @@ pub(super) fn section(first: &str) -> Section {
         "title" | "teaser" | "task" => Section::Title,
         "run" => Section::Run,
         "set" | "seed" | "name" | "challenge" | "view" | "replay" => Section::Settings,
+        _ if log_lines::begins(first) => Section::Settings,
         "at" | "when" => Section::Rules,
         "expect" => Section::Expectations,
         _ => Section::Moves,
@@ -158,6 +161,8 @@ pub(super) struct Reader {
     earlier_parts: usize,
     /// The own names that the current run inherits.
     own_names: OwnNames,
+    /// The logs that the current run inherits, unless it gives its own.
+    logs: GivenLogs,
     /// The variations parsed so far. `None` if the script's setup is replaced, as they may not be valid for the new
     /// one.
     variations: Option<Vec<Variation>>,
@@ -225,8 +230,13 @@ impl Reader {
         script: &mut Script,
     ) {
         let mut given: Vec<(String, u32)> = Vec::new();
-        // Names are read last, as the settings and the cure decide which machines there are.
+        let mut of_logs = Vec::new();
+        // Names and logs are read last, as the settings and the cure decide which machines there are.
         for line in lines.filter(|line| line.peek_text() != "name") {
+            if log_lines::begins(line.peek_text()) {
+                of_logs.push(line);
+                continue;
+            }
             if line.peek_text() == "view" {
                 self.note(super::View::read(line.clone()));
                 continue;
@@ -253,6 +263,12 @@ impl Reader {
                 }
                 None => given.push((name, line.line)),
             }
+        }
+        if !of_logs.is_empty() {
+            let logs = self.note(log_lines::read(&of_logs, &script.setup));
+            script.setup.settings.give_logs(logs.unwrap_or_default());
+        } else if !self.logs.is_empty() && script.setup.entry.descriptor().takes_logs() {
+            script.setup.settings.give_logs(self.logs.clone());
         }
     }
 

@@ -9,7 +9,7 @@ use faultline_protocols::ledger::Verdict;
 use super::spelling::ENDS;
 use super::task::{self, said};
 use super::vocabulary::Vocabulary;
-use super::{Expectation, Lined, Script, replay_line};
+use super::{Expectation, Lined, Script, log_lines, replay_line};
 use crate::catalog::Setup;
 use crate::run::instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};
 
@@ -82,6 +82,9 @@ fn write_setup(f: &mut fmt::Formatter<'_>, setup: &Setup) -> fmt::Result {
     writeln!(f, "run {}/{}", setup.entry.arena.id, setup.entry.id)?;
     for setting in setup.settings.changed() {
         writeln!(f, "set {setting}")?;
+    }
+    if !setup.settings.logs().is_empty() {
+        f.write_str(&log_lines(setup))?;
     }
     let usual = Setup::of(setup.entry);
     if (setup.seed, &setup.draws) != (usual.seed, &usual.draws) {

@@ -371,6 +371,16 @@ pub static CHAPTERS: &[Chapter] = &[
                 "Raft 的投票没有落盘",
             ),
             further(
+                "figure-7",
+                "Six logs from the Raft paper; the election restriction",
+                "Raft 论文里的六份日志；选举限制",
+            ),
+            further(
+                "figure-8",
+                "Both endings of the Raft paper’s example",
+                "Raft 论文中这个例子的两种结局",
+            ),
+            further(
                 "committed-almost",
                 "Raft commits an entry of an old term",
                 "Raft 提交了旧任期的日志",

@@ -9,7 +9,7 @@ const LONG_WORD: usize = 13;
 
 /// Returns the letter that distinguishes one of our nodes from others of its kind: `replica-b` is B.
 fn initial(name: &str) -> String {
-    upper(name.rsplit('-').find_map(|word| word.chars().next()))
+    upper(name.rsplit('-').find_map(|word| word.chars().find(|sign| *sign != '(')))
 }
 
 fn upper(letter: Option<char>) -> String {

@@ -164,6 +164,8 @@ impl StageNeeds {
                 .filter(|(_, kind)| *kind == Machine::Cache);
             caches.zip(SHARDS).for_each(|((colour, _), shard)| *colour = shard);
         }
+        // Given logs are the run's subject, however short they are.
+        let has_entries = !run.setup().settings.logs().is_empty();
         StageNeeds {
             lang,
             initials: initials(&names, &world.names(), &world.machines()),
@@ -173,7 +175,7 @@ impl StageNeeds {
                 machines: world.machines(),
                 formation,
                 names: world.names(),
-                needs: vec![Need::default(); names.len()],
+                needs: vec![Need { has_entries, ..Need::default() }; names.len()],
                 pairs: Vec::new(),
             },
             colours,

@@ -1,10 +1,12 @@
 //! The events that the nodes of this arena report to observers.
 
+use std::cmp::Ordering::{self, Equal, Greater};
+
 use faultline_kernel::text::Text;
 
-use crate::event::Verb;
+use crate::event::{Numbers, Verb};
 
-pub static VERBS: [&Verb; 19] = [
+pub static VERBS: [&Verb; 20] = [
     &SUBMITS,
     &ASKS,
     &ACKNOWLEDGES,
@@ -13,6 +15,7 @@ pub static VERBS: [&Verb; 19] = [
     &PROPOSES,
     &STANDS,
     &VOTES,
+    &DENIES,
     &LEADS,
     &STEPS_DOWN,
     &APPENDS,
@@ -92,11 +95,60 @@ pub static STANDS: Verb = Verb {
 pub static VOTES: Verb = Verb {
     name: "votes",
     label: Text::new("votes", "投票"),
-    numbers: &["term", "node"],
-    says: |_| {
-        Text::new("{who} votes for {node} in term {term}", "{who}把任期 {term} 的票投给 {node}")
+    // Only a vote that says why has the last term and the length of both logs.
+    numbers: &["term", "node", "last", "length", "own-last", "own-length"],
+    says: |number| match compare_logs(number) {
+        _ if number("last").is_none() => {
+            Text::new("{who} votes for {node} in term {term}", "{who}把任期 {term} 的票投给 {node}")
+        }
+        (Greater, _) => Text::new(
+            "{who} votes for {node}, whose last term is later ({last} > {own-last})",
+            "{who}投票给 {node}，因为对方最后一条日志的任期更大（{last} > {own-last}）",
+        ),
+        (Equal, Greater | Equal) => Text::new(
+            "{who} votes for {node}, whose log also ends in term {last} and is no shorter ({length} ≥ {own-length})",
+            "{who}投票给 {node}，因为最后的任期同为 {last}，而对方的日志不比自己短（{length} ≥ {own-length}）",
+        ),
+        _ => Text::new(
+            "{who} votes for {node} without comparing their logs",
+            "{who}没有比较日志，就投票给 {node}",
+        ),
     },
 };
+
+pub static DENIES: Verb = Verb {
+    name: "denies",
+    label: Text::new("refuses", "拒绝投票"),
+    // After the first two, a refusal has only the numbers of its reason.
+    numbers: &["term", "node", "last", "length", "own-last", "own-length", "own-term", "voted-in"],
+    says: |number| match compare_logs(number) {
+        _ if number("own-term").is_some() => Text::new(
+            "{who} refuses {node}, whose term {term} is out of date",
+            "{who}拒绝 {node}，因为任期 {term} 已经过时",
+        ),
+        _ if number("voted-in").is_some() => Text::new(
+            "{who} refuses {node}, having already voted in term {term}",
+            "{who}拒绝 {node}，因为任期 {term} 的票已经投出",
+        ),
+        _ if number("last").is_none() => Text::new(
+            "{who} refuses {node}, as a leader may still be at work",
+            "{who}拒绝 {node}，因为领导者可能仍然在任",
+        ),
+        (Equal, _) => Text::new(
+            "{who} refuses {node}, whose log also ends in term {last} but is shorter ({length} < {own-length})",
+            "{who}拒绝 {node}，因为最后的任期同为 {last}，而对方的日志更短（{length} < {own-length}）",
+        ),
+        _ => Text::new(
+            "{who} refuses {node}, whose last term is earlier ({last} < {own-last})",
+            "{who}拒绝 {node}，因为对方最后一条日志的任期更小（{last} < {own-last}）",
+        ),
+    },
+};
+
+/// Compares a candidate's log with the voter's: by the term of the last entry, and by length.
+fn compare_logs(number: Numbers<'_>) -> (Ordering, Ordering) {
+    (number("last").cmp(&number("own-last")), number("length").cmp(&number("own-length")))
+}
 
 pub static LEADS: Verb = Verb {
     name: "leads",

@@ -151,15 +151,15 @@ pub fn open<A: Actor>(
     between_replicas: Link,
     replica: impl Fn() -> A,
 ) -> Simulation {
-    open_with(settings, between_replicas, replica, None, Vec::new())
+    open_with(settings, between_replicas, |_| replica(), None, Vec::new())
 }
 
 /// Builds a simulation like [`open()`], with a `helper` server after the replicas, and commands for
-/// their `administration`.
+/// their `administration`. `replica` gets each replica's number, from 0.
 pub(crate) fn open_with<A: Actor>(
     settings: &Settings,
     between_replicas: Link,
-    replica: impl Fn() -> A,
+    replica: impl Fn(u8) -> A,
     helper: Option<Member>,
     administration: Vec<(NodeId, Message)>,
 ) -> Simulation {
@@ -187,7 +187,8 @@ pub(crate) fn open_with<A: Actor>(
             _ => Member::new(name, Role::Gateway, errand(gateway)),
         }
     };
-    let replica = |nth| Member::new(format!("replica-{}", letter(nth)), Role::Replica, replica());
+    let replica =
+        |nth| Member::new(format!("replica-{}", letter(nth)), Role::Replica, replica(nth));
     let mut members = vec![Member::new("phone", Role::Gateway, Phone { workload })];
     members.extend((0..workload.replicas).map(replica));
     members.extend(helper);

@@ -1,5 +1,6 @@
 //! A protocol's settings: switches, whose values may include well-known mistakes, and numeric quantities.
 
+mod logs;
 mod read;
 
 use std::fmt;
@@ -10,6 +11,7 @@ use faultline_kernel::text::{Short, Text};
 
 use crate::descriptor;
 use crate::program::{Language, Program, transfer};
+pub use logs::{GivenLog, GivenLogs, LogsError, TypedLog};
 
 /// A choice between named values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -234,6 +236,7 @@ pub struct Settings {
     /// The settings, sorted by name.
     all: Vec<Setting>,
     program: Option<Arc<Program>>,
+    logs: GivenLogs,
 }
 
 impl Settings {
@@ -248,7 +251,7 @@ impl Settings {
         for setting in switches.chain(quantities) {
             all.insert(all.partition_point(|known| known.name < setting.name), setting);
         }
-        Settings { knobs, all, program: None }
+        Settings { knobs, all, program: None, logs: GivenLogs::default() }
     }
 
     /// Returns the user's program, if there is one.
@@ -289,6 +292,9 @@ impl Settings {
         for setting in self.all.iter_mut().filter(|setting| setting.name == name) {
             setting.value = value;
         }
+        if !self.logs.is_empty() {
+            self.drop_spare_logs();
+        }
         Ok(())
     }
 
@@ -304,7 +310,7 @@ impl Settings {
     }
 
     /// Copies the changed settings to a protocol with other `knobs`, and drops those that it does not accept. Keeps the
-    /// user's program if that protocol can run it.
+    /// user's program if that protocol can run it, and given logs if it is the same protocol.
     pub fn under(&self, knobs: Knobs) -> Settings {
         let mut settings = Settings::defaults(knobs);
         for Setting { name, value, .. } in self.changed() {
@@ -315,6 +321,9 @@ impl Settings {
             && knobs.run_transfers() == self.knobs.run_transfers()
         {
             settings.program.clone_from(&self.program);
+        }
+        if !self.logs.is_empty() && knobs == self.knobs {
+            settings.logs.clone_from(&self.logs);
         }
         settings
     }

@@ -1,6 +1,7 @@
 //! Free play, in any section: a protocol at its beginning, its customers' buttons, and things to try.
 
 pub(crate) mod cluster;
+pub(crate) mod given_logs;
 pub(crate) mod length;
 pub(crate) mod moves;
 pub(crate) mod requests;
@@ -112,10 +113,10 @@ pub(crate) fn with_requests_of(rules: &[Rule], setup: Setup) -> Timeline {
 }
 
 /// Starts a run, and makes its first request if that is due at time zero. If statements interleave,
-/// makes all requests. Uses the default requests if `requests` is empty.
+/// makes all requests. Uses the default requests if `requests` is empty, unless the run is about given logs.
 pub(crate) fn under_way(setup: Setup, mut requests: Vec<Rule>) -> Timeline {
     let (interleaves, at_once) = (setup.open().interleaves(), Trigger::At(Span::ZERO));
-    if requests.is_empty() {
+    if requests.is_empty() && setup.settings.logs().is_empty() {
         if interleaves {
             return all_at_once(setup);
         }

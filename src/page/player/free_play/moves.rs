@@ -9,7 +9,7 @@ use faultline_engine::run::turns;
 use faultline_engine::{Instruction, Lapse, Timeline};
 use faultline_kernel::{Action, NodeId, Refusal, Seed, Span};
 use faultline_protocols::ledger::Settlement;
-use faultline_protocols::settings::Setting;
+use faultline_protocols::settings::{Setting, Settings};
 
 use super::Guide;
 use super::requests::{RequestAction, RequestButton};
@@ -58,6 +58,10 @@ pub enum FreePlayMessage {
     Replay(Vec<Interference>),
     /// Restart with a cluster of this size.
     Resize(u64),
+    /// Restart with these settings, which have other given logs.
+    StartFromLogs(Box<Settings>),
+    /// Restart from the given logs, and let this replica stand for election.
+    Stand(NodeId),
     /// Begin or end steady deposits.
     ToggleStream,
     /// Make a deposit at this replica.
@@ -98,6 +102,8 @@ impl Player {
             FreePlayMessage::Rename(names) => self.rename(cx, &names),
             FreePlayMessage::Replay(faults) => self.replay_with(cx, &faults),
             FreePlayMessage::Resize(members) => self.resize(cx, members),
+            FreePlayMessage::StartFromLogs(settings) => self.start_from_logs(cx, *settings),
+            FreePlayMessage::Stand(replica) => self.stand(cx, replica),
             FreePlayMessage::ToggleStream => self.toggle_stream(cx),
             FreePlayMessage::DepositAt(replica) => self.request(cx, 0, Some(replica)),
             FreePlayMessage::Wake(node) => self.wake(cx, node),

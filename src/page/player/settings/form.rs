@@ -1,9 +1,10 @@
 //! Protocol and settings: a change reruns the same faults.
 
+use faultline_engine::catalog::Setup;
 use faultline_engine::words::Text;
 use faultline_engine::words::terms::{NOT_MODELLED, PROTOCOL};
 use faultline_protocols::ARENAS;
-use faultline_protocols::settings::{Choice, Settings, Switch, Value};
+use faultline_protocols::settings::{Choice, Switch, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -71,7 +72,7 @@ pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
             <p class="gloss">{ HOW.say(props.lang) }</p>
             { numbers(props.lang, &setup.settings, sliders) }
             if !switches.is_empty() { <h3>{ SWITCHES.say(props.lang) }</h3> }
-            { for switches.iter().map(|switch| choice(props, &setup.settings, switch)) }
+            { for switches.iter().map(|switch| choice(props, setup, switch)) }
             <Seed seed={setup.seed} />
             <p class="buttons-row">
                 <button type="button" class="link" onclick={on_click(PageMessage::Dialog(Some(Dialog::Limits)))}>{ NOT_MODELLED.say(props.lang) }</button>
@@ -81,11 +82,11 @@ pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
 }
 
 /// Draws a switch's values side by side, and marks the common mistake.
-fn choice(props: &BoardProps, settings: &Settings, switch: &'static Switch) -> Html {
-    let now = settings.get(switch.name);
+fn choice(props: &BoardProps, setup: &Setup, switch: &'static Switch) -> Html {
+    let now = setup.settings.get(switch.name);
     let tells = props.run.script_to_cure().is_none(); // Hide a mistake that the user must find.
     let value = |value: &'static Choice| {
-        let is_mistake = tells && value.is_mistake;
+        let is_mistake = tells && setup.is_mistake(&switch.at(value));
         let chosen = now == Some(Value::Choice(value));
         let set = sender(move |_: Event| FreePlayMessage::Set(switch.name, value.name.to_owned()));
         html! {

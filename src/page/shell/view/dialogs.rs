@@ -22,6 +22,7 @@ use crate::page::questions::why::{OpenWhy, asked_why};
 use crate::page::sections::code::run_lesson::view::MakeLesson;
 use crate::page::sections::code::share::ShareAnswer;
 use crate::page::sections::playground::rush;
+use crate::page::sections::playground::view::log_table::{GIVEN_LOGS, log_table};
 use crate::page::sections::teach::editor;
 use crate::page::sections::teach::view::agenda::{GO_TO, course_choice, slide_list};
 use crate::page::sections::teach::view::class::{self, Invitation};
@@ -75,6 +76,7 @@ fn modal(state: &State, dialog: Dialog) -> Html {
             html! { <>{ course_choice(screen, cx) }<Invitation class={cx.classroom.class.clone().unwrap_or_default()} /></> },
         ),
         Dialog::Settings => (SETTINGS.say(lang), settings(&facts, player.sliders())),
+        Dialog::Logs => (GIVEN_LOGS.say(lang), log_table(&facts.run)),
         Dialog::Slides => (GO_TO.say(lang), slide_list(screen, cx)),
     };
     let on_close = sender(move |()| PageMessage::DialogClosed(dialog));

@@ -45,6 +45,11 @@ impl ErrorKind {
                 "这一行在“{}”之前已经完整。请删去它，或在它前面写上“# ”。",
                 &[&short(word)],
             ),
+            ErrorKind::Unknown { name: Name::Replica, word, known, .. } => say(
+                "there is no replica '{}'; write one of {}, or add replicas with 'set replicas'",
+                "没有叫“{}”的副本。请写 {} 之一，或用 set replicas 增加副本。",
+                &[&short(word), &known.join(Text::new(", ", "、").say(lang))],
+            ),
             ErrorKind::Unknown { name, word, known, nearest } => {
                 let kind = name.text().say(lang);
                 let mut said =
@@ -67,6 +72,12 @@ impl ErrorKind {
             // The page has its own sentence for this: `narrate::setting_error`.
             ErrorKind::Setting(error) => error.to_string(),
             ErrorKind::OwnName(error) => error.say(lang),
+            ErrorKind::Logs(error) => error.say(lang),
+            ErrorKind::NoLogs => say(
+                "only Raft can start from given logs; remove the line",
+                "只有 Raft 能从给定的日志开始。请删去这一行。",
+                &[],
+            ),
             ErrorKind::Time(error) => error.text().say(lang).into(),
             ErrorKind::Number { word, least, most } => say(
                 "'{}' is not valid here; write a number from {} to {}",
@@ -195,7 +206,7 @@ impl Name {
         match self {
             Name::Protocol => Text::new("protocol", "协议"),
             Name::Setting => Text::new("setting", "设置"),
-            Name::Node => Text::new("node", "节点"),
+            Name::Node | Name::Replica => Text::new("node", "节点"),
             Name::Verb => Text::new("verb", "动词"),
             Name::Law => Text::new("law", "不变量"),
             Name::Instruction => Text::new("instruction", "指令"),

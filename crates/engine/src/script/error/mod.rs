@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use faultline_kernel::text::Lang;
 use faultline_kernel::time::SpanError;
-use faultline_protocols::settings::SettingError;
+use faultline_protocols::settings::{LogsError, SettingError};
 
 use crate::own_names::NameError;
 
@@ -50,6 +50,7 @@ pub enum ErrorKind {
     },
     Setting(SettingError),
     OwnName(NameError),
+    Logs(LogsError),
     Time(SpanError),
     Number {
         word: String,
@@ -74,6 +75,8 @@ pub enum ErrorKind {
     NoRun,
     /// The script has a program, but its protocol does not run programs.
     NoProgram,
+    /// The script gives logs, but its protocol cannot start from them.
+    NoLogs,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -128,6 +131,7 @@ pub enum Name {
     Question,
     /// Our name of a machine, a customer or a request.
     Nameable,
+    Replica,
 }
 
 /// A section of a script. Sections must appear in this order.

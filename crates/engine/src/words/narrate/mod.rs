@@ -48,7 +48,7 @@ pub use one_message::{if_lost, send_sentence};
 pub use protocols::protocol_title;
 pub(crate) use refusals::misfire_sentence;
 pub use refusals::refusal;
-pub use scripts::{halt, link_error, name_error, script_error, unmet};
+pub use scripts::{halt, link_error, logs_error, name_error, script_error, unmet};
 pub use seen::{Sighting, is_seen_by, sightings};
 pub use settings::{setting, setting_error, value};
 pub use steps::step_sentence;

@@ -1,6 +1,7 @@
 //! What is wrong with a script, its run or a link, and what to do about it.
 
 use faultline_kernel::text::fill;
+use faultline_protocols::settings::LogsError;
 
 use super::laws::verdict_word;
 use super::money::times;
@@ -22,6 +23,11 @@ pub fn script_error(lang: Lang, kind: &ErrorKind) -> String {
 
 /// Says why an own name is refused.
 pub fn name_error(lang: Lang, error: &NameError) -> String {
+    sentence(error.say(lang))
+}
+
+/// Says why given logs are refused.
+pub fn logs_error(lang: Lang, error: &LogsError) -> String {
     sentence(error.say(lang))
 }
 

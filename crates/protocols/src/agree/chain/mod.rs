@@ -146,5 +146,5 @@ fn start(settings: &Settings, name: &str, options: Options) -> Simulation {
     let master = Master { servers: chain.clone(), is_asked: options.asks_master };
     let server = Server { chain, master: NodeId(FIRST_REPLICA + workload.replicas), options };
     let master = Member::new(name, Role::Server, master);
-    open_with(settings, NEAR, || server.clone(), Some(master), Vec::new())
+    open_with(settings, NEAR, |_| server.clone(), Some(master), Vec::new())
 }

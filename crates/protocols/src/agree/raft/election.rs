@@ -3,6 +3,7 @@
 use faultline_kernel::{NodeId, Span, sorted};
 use litemap::LiteMap;
 
+use super::given::Denial;
 use super::log::{Command, Entry, Position, Term};
 use super::server::{Context, Leading, Part, Progress, Server, Timer, Volatile};
 use super::wire::Rpc;
@@ -15,17 +16,18 @@ impl Server {
     /// Forgets the leader, and waits for the random rest of the election timeout.
     pub(super) fn on_leader_silent(&self, me: &mut Volatile, cx: &mut Context) {
         me.part = Part::Follower { leader: None };
-        self.start_election_timer(cx);
+        self.start_election_timer(Span::ZERO, cx);
     }
 
-    /// Starts the random part of the election timeout, which makes split votes rare. Only members start elections.
-    pub(super) fn start_election_timer(&self, cx: &mut Context) {
+    /// Starts a timer for `fixed` plus the random part of the election timeout, which makes split votes rare. Only
+    /// members start elections.
+    pub(super) fn start_election_timer(&self, fixed: Span, cx: &mut Context) {
         if !self.members(cx.disk()).contains(&cx.me()) {
             return;
         }
         let nth = cx.me().0 - FIRST_REPLICA;
         let rest = cx.draw_apart(Span::ZERO, TIMEOUT, nth, self.workload.replicas);
-        cx.set_timer(Timer::Election, rest);
+        cx.set_timer(Timer::Election, fixed + rest);
     }
 
     /// Starts a pre-vote: asks whether a majority would vote for this server, without raising its term.
@@ -53,8 +55,17 @@ impl Server {
     ) {
         let has_leader = matches!(me.part, Part::Follower { leader: Some(_) } | Part::Leader(_));
         let current = cx.disk().current_term;
-        let granted = !has_leader && term > current && self.is_up_to_date(last, cx);
-        cx.send(from, Rpc::PreVoted { term: current, granted });
+        let denial = if has_leader {
+            Some(Denial::HasLeader)
+        } else if term <= current {
+            Some(Denial::OldTerm)
+        } else {
+            (!self.is_up_to_date(last, cx)).then_some(Denial::Behind(last))
+        };
+        if let Some(why) = denial {
+            self.tell_denial(from, term, why, cx);
+        }
+        cx.send(from, Rpc::PreVoted { term: current, granted: denial.is_none() });
     }
 
     pub(super) fn on_pre_voted(
@@ -96,9 +107,16 @@ impl Server {
         let granted = term == current && is_free && self.is_up_to_date(last, cx);
         if granted {
             self.save_vote(term, Some(from), cx);
-            cx.happens(event::VOTES.of([term.into(), from.into()]));
+            self.tell_vote(from, term, last, cx);
             cx.cancel_timer(Timer::Election);
             cx.set_timer(Timer::LeaderSilent, TIMEOUT);
+        } else {
+            let why = match (term == current, is_free) {
+                (false, _) => Denial::OldTerm,
+                (true, false) => Denial::HasVoted,
+                (true, true) => Denial::Behind(last),
+            };
+            self.tell_denial(from, term, why, cx);
         }
         cx.send(from, Rpc::Voted { term: current, granted });
     }
@@ -150,7 +168,11 @@ impl Server {
         }
         let term = cx.disk().current_term;
         cx.happens(event::LEADS.of([term.into()]));
-        self.append(me, Entry { term, command: Command::NoOp }, cx);
+        if self.options.appends_no_op {
+            self.append(me, Entry { term, command: Command::NoOp }, cx);
+        } else {
+            self.send_heartbeats(me, cx);
+        }
     }
 
     fn tell_others(&self, rpc: &Rpc, cx: &mut Context) {

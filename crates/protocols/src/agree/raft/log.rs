@@ -67,6 +67,8 @@ pub enum Command {
     Add(NodeId),
     /// A membership change: the server is not a member from this entry on.
     Remove(NodeId),
+    /// An entry of the given logs. It moves no money, and only its term tells it from another at its index.
+    Given,
 }
 
 /// An entry's term and index. The derived order compares the term first, then the index: the log whose last entry has
@@ -167,6 +169,7 @@ impl Command {
             Command::Deposit { deposit, .. } => DEPOSIT.with([deposit.into()]),
             Command::Add(server) => phrase!("add {}", "加入 {}", letter(server.0 - 1)),
             Command::Remove(server) => phrase!("remove {}", "移除 {}", letter(server.0 - 1)),
+            Command::Given => phrase!("command", "命令"),
         }
     }
 }
@@ -186,6 +189,7 @@ impl fmt::Display for Entry {
             Command::Deposit { deposit, .. } => write!(f, "deposit-{deposit}/{}", self.term),
             Command::Add(server) => write!(f, "add-{}/{}", replica(server), self.term),
             Command::Remove(server) => write!(f, "remove-{}/{}", replica(server), self.term),
+            Command::Given => write!(f, "command/{}", self.term),
         }
     }
 }

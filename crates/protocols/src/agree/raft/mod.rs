@@ -13,6 +13,7 @@
 //! - `joining`: a server joins, once it has caught up (thesis 4.2.1).
 //! - `snapshot`: section 7.
 //! - `transfer`: the leader hands over to another server on request (thesis 3.10).
+//! - `given`: a run starts from given logs, such as those of figure 7.
 //!
 //! # When an entry is committed
 //! All four steps are in `replication`.
@@ -50,6 +51,7 @@
 
 pub(crate) mod clients;
 pub(crate) mod election;
+mod given;
 pub(crate) mod joining;
 pub(crate) mod lease;
 pub mod log;
@@ -61,7 +63,7 @@ pub(crate) mod transfer;
 pub mod wire;
 mod words;
 
-use faultline_kernel::Span;
+use faultline_kernel::{Action, Rng, Span, Step};
 
 use super::{ARENA, NEAR, Workload, open_with};
 use crate::Entry;
@@ -70,6 +72,7 @@ use crate::descriptor::{Descriptor, Guarantee, shows};
 use crate::fault::Fault;
 use crate::ledger::Law;
 use crate::settings::{Knobs, Settings};
+use crate::simulation::Simulation;
 use crate::weakness::{SpotFault, weakness};
 use membership::Membership;
 use server::Server;
@@ -92,12 +95,21 @@ pub static ENTRIES: &[Entry] = &[Entry {
         "raft/transfer.rs",
         "raft/log.rs",
     ],
-    open: |settings| {
-        let server = Server { workload: Workload::of(settings), options: Options::of(settings) };
-        let administration = transfer::commands(settings).chain(joining::commands(settings));
-        open_with(settings, NEAR, || server, None, administration.collect())
-    },
+    open,
 }];
+
+fn open(settings: &Settings) -> Simulation {
+    let (workload, options, logs) =
+        (Workload::of(settings), Options::of(settings), settings.logs());
+    let server = |nth| Server { workload, options, first_disk: given::disk(logs, nth) };
+    let administration = transfer::commands(settings).chain(joining::commands(settings));
+    let mut world = open_with(settings, NEAR, server, None, administration.collect());
+    for (_, node) in workload.replicas().enumerate().filter(|(nth, _)| logs.of(*nth).is_down) {
+        // This crash is part of the start, and no fault of the run. It cannot be refused, as the node has just started.
+        let _ = world.advance(&Step::now(Action::Crash { node, keep: 0 }), &mut Rng::Least);
+    }
+    world
+}
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     "raft",
@@ -112,6 +124,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     weakness(SpotFault::LostMessage, Machine::Replica, "no deduplication"),
 ])
 .by_majority()
+.taking_logs(&["pre-vote off", "no-op off"])
 .only_costly(&["pre-vote off"])
 .workloads(&[
     shows("vote in-memory", Law::ONE_LEADER_A_TERM)
@@ -175,6 +188,8 @@ struct Options {
     votes_are_forced: bool,
     pre_votes: bool,
     checks_logs: bool,
+    has_given_logs: bool,
+    appends_no_op: bool,
     counts_own_term_only: bool,
     reads: Reads,
     membership: Membership,
@@ -199,6 +214,8 @@ impl Options {
             votes_are_forced: settings.is_at(&words::VOTE, "on-disk"),
             pre_votes: settings.is_at(&words::PRE_VOTE, "on"),
             checks_logs: settings.is_at(&words::UP_TO_DATE_CHECK, "on"),
+            has_given_logs: !settings.logs().is_empty(),
+            appends_no_op: settings.is_at(&words::NO_OP, "on"),
             counts_own_term_only: settings.is_at(&words::COMMIT, "own-term"),
             reads: match settings.choice_of(&words::READS) {
                 "leader-alone" => Reads::LeaderAlone,

@@ -1,9 +1,10 @@
 //! What a server keeps in memory, and the rules for all servers in figure 2.
 
 use faultline_kernel::text::Text;
-use faultline_kernel::{NodeId, Rule, phrase, rule};
+use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
+use super::given::Denial;
 use super::joining::Learner;
 use super::log::{Command, Entry, Index, Ledger, Persistent, Term, replica};
 use super::wire::{Read, Rpc};
@@ -19,10 +20,11 @@ use crate::ledger::{Cents, Claim, Claimed, Score};
 use crate::wording::{Phrase, Timed, TimerWords};
 use crate::{Glance, Row};
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Server {
     pub(super) workload: Workload,
     pub(super) options: Options,
+    pub(super) first_disk: Persistent,
 }
 
 /// The volatile state of figure 2.
@@ -140,12 +142,15 @@ impl Actor for Server {
     type Timer = Timer;
 
     fn new_disk(&self) -> Persistent {
-        Persistent::default()
+        self.first_disk.clone()
     }
 
     fn boot(&self, cx: &mut Context) -> Volatile {
-        if cx.disk().current_term == 0 {
-            self.start_election_timer(cx);
+        if self.options.has_given_logs && *cx.disk() == self.first_disk {
+            // This server has no leader to forget, so one timer is its whole election timeout.
+            self.start_election_timer(election::TIMEOUT, cx);
+        } else if cx.disk().current_term == 0 {
+            self.start_election_timer(Span::ZERO, cx);
         } else {
             cx.set_timer(Timer::LeaderSilent, election::TIMEOUT);
         }
@@ -167,6 +172,9 @@ impl Actor for Server {
         let Some(rpc) = message.get::<Rpc>() else { return Rule("ignore") };
         // This check comes before the terms are compared: the candidate's higher term must not end a lease.
         if self.keeps_to_leader(me, rpc, cx) {
+            if let Rpc::RequestVote { term, .. } = rpc {
+                self.tell_denial(from, *term, Denial::HasLeader, cx);
+            }
             return Rule("keep_to_leader");
         }
         // A higher term is adopted first, so every rule below sees a message of the current term or an older one.
@@ -244,6 +252,9 @@ impl Actor for Server {
                     .with([replica(*server).into(), term.into()]),
                 Command::Remove(server) => Text::new("without {} (term {})", "移除 {}（任期 {}）")
                     .with([replica(*server).into(), term.into()]),
+                Command::Given => {
+                    Text::new("command (term {})", "命令（任期 {}）").with([term.into()])
+                }
             };
             Row::nth(Text::new("entry {}", "第 {} 条"), index, what)
         }));
@@ -269,6 +280,7 @@ impl Actor for Server {
             Command::Deposit { deposit, .. } => deposit.0,
             Command::Remove(server) => u32::MAX - u32::from(server.0),
             Command::Add(server) => u32::MAX / 2 - u32::from(server.0),
+            Command::Given => u32::MAX / 4 - entry.term,
         });
         let replaced = std::iter::repeat_n(Score::REPLACED, replaced);
         score.decided.push((node.id, replaced.chain(decided).collect()));

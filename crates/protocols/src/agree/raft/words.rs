@@ -9,8 +9,8 @@ pub(super) const GLOSS: Text = Text::new(
     "副本选出一位领导者，由它给所有存款排定顺序；一笔存款写入多数副本后才算数。",
 );
 
-pub(super) const SWITCHES: [Switch; 9] =
-    [VOTE, PRE_VOTE, UP_TO_DATE_CHECK, COMMIT, READS, MEMBERSHIP, JOIN, SESSIONS, SNAPSHOTS];
+pub(super) const SWITCHES: [Switch; 10] =
+    [VOTE, PRE_VOTE, UP_TO_DATE_CHECK, COMMIT, NO_OP, READS, MEMBERSHIP, JOIN, SESSIONS, SNAPSHOTS];
 
 pub(super) const VOTE: Switch = Switch {
     name: "vote",
@@ -112,6 +112,33 @@ pub(super) const COMMIT: Switch = Switch {
             Text::new(
                 "A replica whose log ends with a later term can still win, and overwrites it.",
                 "日志末尾任期更新的副本仍可能当选，并覆盖它。",
+            ),
+        ),
+    ],
+};
+
+pub(super) const NO_OP: Switch = Switch {
+    name: "no-op",
+    title: Text::new("A new leader’s no-op", "新领导者的空操作"),
+    gloss: Text::new(
+        "Older entries commit only with one of the leader’s own term.",
+        "旧条目只能随本任期的条目一起提交。",
+    ),
+    values: &[
+        choice(
+            "on",
+            Text::new("on", "开启"),
+            Text::new(
+                "The leader appends an empty entry at once.",
+                "领导者一上任就追加一条空日志。",
+            ),
+        ),
+        choice(
+            "off",
+            Text::new("off", "关闭"),
+            Text::new(
+                "Older entries, and reads, wait for the next deposit.",
+                "旧条目和读请求都要等到下一笔存款。",
             ),
         ),
     ],

@@ -88,6 +88,13 @@ pub(crate) fn asks_for_manual(words: &str) -> bool {
         && query.is_among(&["user manual docs documentation tutorial help 使用手册 文档 教程 帮助"])
 }
 
+/// Finds the built-in script of the figure that these words name, such as `Fig. 8`.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn find_figure(words: &str) -> Option<&'static str> {
+    let is_typed = |name| Query::new(name).words == Query::new(words).words;
+    topics::FIGURES.iter().find(|(names, _)| names.split(", ").any(is_typed)).map(|(_, id)| *id)
+}
+
 /// Finds the reading paths that these words name.
 pub(crate) fn find_paths(words: &str) -> Vec<&'static ReadingPath> {
     let query = Query::typed(words);

@@ -73,7 +73,7 @@ pub(super) fn rank(query: &Query) -> Ranking {
 /// Lists the lessons that are worth showing, the best first.
 fn candidates<'a>(query: &Query, keywords: &'a [WeighedKeyword]) -> Vec<Candidate<'a>> {
     let (topics, subjects) = (topic_scores(query), Subjects::of(query));
-    let leading = [introductions(query), only_lessons_of_protocols(query)].concat();
+    let leading = [figures(query), introductions(query), only_lessons_of_protocols(query)].concat();
     let candidate = |(at, indexed): (usize, &'static IndexedLesson)| {
         let found = keywords.iter().map(|word| (word, word.weights[at]));
         let found: Vec<_> = found.filter(|(_, weight)| *weight > 0.0).collect();
@@ -212,6 +212,12 @@ fn topic_scores(query: &Query) -> Vec<TopicScore> {
         }
     }
     scores
+}
+
+/// Lists the lessons of the figures that a query names.
+fn figures(query: &Query) -> Vec<&'static str> {
+    let is_named = |names: &str| names.split(", ").any(|name| query.mentions(name));
+    topics::FIGURES.iter().filter(|(names, _)| is_named(names)).map(|(_, id)| *id).collect()
 }
 
 /// Lists the introductory lessons for a query that consists of one name, or that compares several names.

@@ -12,6 +12,12 @@ pub(crate) const SYMPTOMS: &[Text] = &[
     Text::new("two leaders", "脑裂"),
 ];
 
+/// The figures of the Raft paper, each with its comma-separated names.
+pub(super) const FIGURES: [(&str, &str); 2] = [
+    ("figure 7, figure7, fig 7, fig7, 图 7, 图七", "figure-7"),
+    ("figure 8, figure8, fig 8, fig8, 图 8, 图八", "figure-8"),
+];
+
 /// Pairs of comma-separated names and the lesson that introduces them.
 pub(super) const INTRODUCTIONS: &[(&str, &str)] = &[
     ("Redis, distributed lock, 分布式锁", "how-a-redis-lock-works"),
@@ -310,6 +316,8 @@ pub(super) const ALL: &[(&str, &[&str])] = &[
     ("Sentinel, 哨兵", &["the-replica-did-not-know"]),
     ("Paxos", &["how-paxos-works"]),
     ("Raft", &["how-raft-works", "how-raft-replicates", "how-raft-heals"]),
+    (FIGURES[0].0, &["figure-7"]),
+    (FIGURES[1].0, &["figure-8", "committed-almost"]),
     (
         "split vote, RequestVote, Raft term, Raft vote, 选举, 任期, 平票, 选票瓜分",
         &["how-raft-works"],

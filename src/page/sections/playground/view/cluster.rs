@@ -9,6 +9,9 @@ use faultline_kernel::Action;
 use faultline_pictures::stage::Icon;
 use yew::prelude::*;
 
+use super::log_table::GIVEN_LOGS;
+use crate::page::base::choices::Dialog;
+use crate::page::base::message::PageMessage;
 use crate::page::player::PlayerMessage;
 use crate::page::player::free_play::cluster::{self, Quorum};
 use crate::page::player::free_play::moves::FreePlayMessage;
@@ -22,6 +25,7 @@ const REPLICAS: Text = Text::new("{} replicas", "{} 个副本");
 const WORKERS: Text = Text::new("{} workers", "{} 个 worker");
 const FEWER: Text = Text::new("Begin again with one fewer", "减少一个，重新开始");
 const MORE: Text = Text::new("Begin again with one more", "增加一个，重新开始");
+const LOGS: Text = Text::new("Edit logs", "编辑日志");
 const STEADY: Text = Text::new("Steady deposits", "持续存款");
 const CRASH_LEADER: Text = Text::new("Crash the leader", "让领导者崩溃");
 
@@ -65,6 +69,10 @@ pub(crate) fn ClusterBar(ClusterBarProps { run }: &ClusterBarProps) -> Html {
             <small>{ is_whole.then(|| GESTURE.say(lang)) }</small>
             if let Some(quorum) = Quorum::of(&run) {
                 <p class={classes!("majority", quorum.has_majority().then_some("has"))} role="status">{ phrase(lang, &quorum.count()) }</p>
+            }
+            if run.setup().entry.descriptor().takes_logs() {
+                <button type="button" name="logs" title={GIVEN_LOGS.say(lang)} aria-haspopup="dialog"
+                    onclick={on_click(PageMessage::Dialog(Some(Dialog::Logs)))}>{ LOGS.say(lang) }</button>
             }
             { size }
         </div>

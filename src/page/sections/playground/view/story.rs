@@ -9,6 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::cluster::ClusterButtons;
+use super::election::election;
 use super::faults::faults;
 use super::no_harm::NoHarmNote;
 use super::switches::switches;
@@ -61,6 +62,7 @@ pub(crate) fn free_play(screen: &RunScreen, cx: &SectionCx, crumb: Html) -> Html
                 { task(&screen.player, cx, if is_bare { "" } else { gloss }) }
                 { cured_runs(run) }
                 { left_note(run, lang) }
+                if is_free { { election(run, lang) } }
                 if is_bare { { version_choice(&screen.player, cx) }{ switches(&screen.player, cx) } }
                 if !is_bare { { to_settings(lang) } }
                 { tray(&screen.player, cx) }

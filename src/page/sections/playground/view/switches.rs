@@ -40,7 +40,7 @@ pub(crate) fn switches(player: &Player, cx: &PageCx) -> Html {
         let values = switch.values.iter().map(|value| {
             let is_on = setup.settings.get(switch.name) == Some(Value::Choice(value));
             let flip = FreePlayMessage::Risk(vec![switch.at(value)]);
-            button(value.title.say(lang), is_on, value.is_mistake, flip)
+            button(value.title.say(lang), is_on, setup.is_mistake(&switch.at(value)), flip)
         });
         row(switch.title.say(lang), values.collect())
     };

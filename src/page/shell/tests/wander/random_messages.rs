@@ -6,7 +6,7 @@ use faultline_engine::measure::rush::RushDial;
 use faultline_engine::own_names::Nameable;
 use faultline_engine::replay::interference;
 use faultline_engine::run::partition::Partition;
-use faultline_engine::script::{Show, View};
+use faultline_engine::script::{Script, Show, View};
 use faultline_engine::{Instruction, Timeline, catalog};
 use faultline_kernel::{Action, Jump, NodeId, Span};
 use faultline_lab::{Command, Goal};
@@ -116,6 +116,11 @@ pub(super) fn message(rng: &mut Pcg32, page: &State) -> Option<AnyMessage> {
         ))
         .into(),
         60 if is_free => PlayerMessage::Live.into(),
+        61 if is_free && nth == 0 && page.run().look().setup().entry.descriptor().takes_logs() => {
+            let given = Script::parse("run agree/raft\nlog replica-b 1 2\ndown replica-a").ok()?;
+            FreePlayMessage::StartFromLogs(Box::new(given.setup.settings)).into()
+        }
+        62 if is_free && nth == 0 => FreePlayMessage::Stand(NodeId(2)).into(),
         61 if is_free => FreePlayMessage::Resize(3 + nth as u64).into(),
         62 if is_free => FreePlayMessage::ToggleStream.into(),
         63 if is_free => FreePlayMessage::DepositAt(NodeId(1)).into(),
