@@ -198,8 +198,8 @@ proptest! {
     #[test]
     fn any_text_is_read_or_refused_without_a_panic(terms in "[0-9０-９ ,，x.#\\[\\]+-]{0,30}|\\PC{0,30}") {
         let _ = Script::parse(&format!("run agree/raft\nlog replica-a {terms}\nterm {terms}\ndown {terms}"));
-        if let Err(why) = (TypedLog { terms, is_down: false }).read() {
-            prop_assert!(!why.say(Lang::Zh).contains("{}") || why.say(Lang::En).contains("{}"));
+        if let Ok(log) = (TypedLog { terms, is_down: false }).read() {
+            prop_assert_eq!(log.typed().read(), Ok(log));
         }
     }
 }
