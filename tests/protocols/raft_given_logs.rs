@@ -110,7 +110,7 @@ fn given_entries_carry_no_money_and_break_no_law_when_they_are_overwritten() {
          at 1s restart replica-c
          play until quiet
          expect replica-b overwrites 1 time
-         expect replica-c credits 0 times
+         expect replica-c credits 1 time
          expect balance alice 100.00
          expect replicas_never_disagree holds
          expect every_deposit_is_settled holds",

@@ -38,7 +38,7 @@ fn place(page: &State) -> (usize, &'static str, usize) {
 
 #[test]
 fn the_protocol_first_runs_without_a_fault_and_always_keeps_every_law() {
-    assert_eq!(introductions().count(), 11);
+    assert_eq!(introductions().count(), 13);
     for lesson in introductions() {
         let lesson_state = LessonState::new(Arc::clone(lesson)).unwrap();
         let has_problem = !lesson_state.rehearsed(Side::Mistake).broken().is_empty();
