@@ -30,6 +30,8 @@ const FOOT: f64 = 8.0;
 /// The minimum and maximum distance between columns. `ROW` is the same for rows.
 const COLUMN: Point = (29.0, 84.0);
 const ROW: Point = (22.0, 42.0);
+/// The minimum distance between the columns of given logs. Their cells need only a term, and all should be in sight.
+const GIVEN_COLUMN: f64 = 22.0;
 /// The number of changes of the books for which an overwritten entry stays visible.
 const REMEMBERED: usize = 120;
 
@@ -108,7 +110,13 @@ pub(super) fn sizes(cast: &Cast) -> (Point, Point) {
     let rows = cast.ring().iter().filter(|node| cast.needs[node.index()].cells > 0).count() as f64;
     let beside = if rows > 0.0 { 2.0 * PADDING + INITIALS + fact_width(cast) } else { 0.0 };
     let size = |cells: f64, row: f64| (beside + cells * rows.min(1.0), HEAD + PADDING + rows * row);
-    (size(7.0 * COLUMN.0, ROW.0), size(13.0 * COLUMN.0, ROW.1))
+    // One column more is for a new leader's entry.
+    let given = (given_entries(cast) + 1).min(13) as f64 * GIVEN_COLUMN;
+    (size(given.max(7.0 * COLUMN.0), ROW.0), size(13.0 * COLUMN.0, ROW.1))
+}
+
+fn given_entries(cast: &Cast) -> usize {
+    cast.needs.first().map_or(0, |need| need.given_entries)
 }
 
 /// Tells whether a cell has room for its term and its text in words.
@@ -159,7 +167,8 @@ impl GridDrawing {
         let (x, w) = (left + INITIALS, right - left - INITIALS - fact_width(&survey.cast));
         let last = rows.iter().map(|(_, row)| row.last()).max().unwrap_or(0);
         let longest = survey.cast.needs.iter().map(|need| need.cells).max().unwrap_or(0) as u32;
-        let columns = last.max(longest).clamp(3, ((w / COLUMN.0) as u32).max(3));
+        let narrowest = if given_entries(&survey.cast) > 0 { GIVEN_COLUMN } else { COLUMN.0 };
+        let columns = last.max(longest).clamp(3, ((w / narrowest) as u32).max(3));
         let indexes = last.saturating_sub(columns) + 1..=last.max(columns);
         let apart = (w / f64::from(columns)).min(COLUMN.1);
         let foot = if survey.cast.needs.iter().any(|need| need.has_followers) { FOOT } else { 0.0 };

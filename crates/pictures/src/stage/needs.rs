@@ -50,6 +50,8 @@ pub(super) struct Need {
     pub(super) has_followers: bool,
     /// Whether the node's log has a payment or more than two entries, and so more than new leaders' first entries.
     pub(super) has_entries: bool,
+    /// The length of the longest log that the run starts from.
+    pub(super) given_entries: usize,
     /// Whether the card shows a statement, whose button always needs its room.
     pub(super) has_statement: bool,
     /// Whether the card shows anything other than a tally.
@@ -94,6 +96,7 @@ impl Cast {
             need.has_fact |= theirs.has_fact;
             need.has_followers |= theirs.has_followers;
             need.has_entries |= theirs.has_entries;
+            need.given_entries = need.given_entries.max(theirs.given_entries);
             need.has_statement |= theirs.has_statement;
             need.has_more |= theirs.has_more;
         }
@@ -165,7 +168,10 @@ impl StageNeeds {
             caches.zip(SHARDS).for_each(|((colour, _), shard)| *colour = shard);
         }
         // Given logs are the run's subject, however short they are.
-        let has_entries = !run.setup().settings.logs().is_empty();
+        let logs = run.setup().settings.logs();
+        let given_entries =
+            (0..names.len()).map(|nth| logs.of(nth).terms.len()).fold(0, usize::max);
+        let need = Need { has_entries: given_entries > 0, given_entries, ..Need::default() };
         StageNeeds {
             lang,
             initials: initials(&names, &world.names(), &world.machines()),
@@ -175,7 +181,7 @@ impl StageNeeds {
                 machines: world.machines(),
                 formation,
                 names: world.names(),
-                needs: vec![Need { has_entries, ..Need::default() }; names.len()],
+                needs: vec![need; names.len()],
                 pairs: Vec::new(),
             },
             colours,

@@ -27,7 +27,9 @@ use yew::prelude::*;
 use super::PlayerMessage;
 use super::flow::Leg;
 use super::run::Run;
-use crate::page::widgets::context::send;
+use crate::page::base::choices::Dialog;
+use crate::page::base::message::PageMessage;
+use crate::page::widgets::context::{on_click, send};
 use crate::page::widgets::focus;
 use motion::{Frame, Motion, MovingEnvelope};
 use shapes::{layer, shapes};
@@ -168,7 +170,7 @@ pub(crate) fn StageView(props: &StageViewProps) -> Html {
                 onpointerup={on(Touch::release)} onpointercancel={on(Touch::cancel)} onpointerleave={on(Touch::leave)}
                 onclick={move |event: MouseEvent| clicked.click(&event)}
                 onkeydown={move |event: KeyboardEvent| typed.key(&event)}>
-                if let Some(grid) = frame.picture.grid.clone() { <Grid {grid} /> }
+                if let Some(grid) = frame.picture.grid.clone() { <Grid {grid} is_editable={has_editable_logs(props)} /> }
                 { layer("s-inert s-overview", [frame.picture.majorities.outlines.clone(), layout.chain(&survey.cast)].concat()) }
                 <g>{ for wires }</g>
                 <g class="s-inert">{ for frame.envelopes.iter().filter_map(thread) }</g>
@@ -229,11 +231,18 @@ fn wire(nth: usize, wire: &Wire, survey: &StageNeeds, frame: &Frame, next: Optio
 #[derive(Properties, PartialEq)]
 struct GridProps {
     grid: Rc<GridDrawing>,
+    is_editable: bool,
+}
+
+/// Tells whether a click on the grid opens the table of given logs. The keyboard has a button above the stage for that.
+fn has_editable_logs(StageViewProps { run, is_still, .. }: &StageViewProps) -> bool {
+    !is_still && run.is_free() && run.look().setup().entry.descriptor().takes_logs()
 }
 
 #[component]
-fn Grid(GridProps { grid }: &GridProps) -> Html {
-    html! { <g class="s-grid" role="img"><title>{ &grid.spoken }</title>{ for grid.parts().map(|part| layer("", part.to_vec())) }</g> }
+fn Grid(GridProps { grid, is_editable }: &GridProps) -> Html {
+    let onclick = is_editable.then(|| on_click(PageMessage::Dialog(Some(Dialog::Logs))));
+    html! { <g class={classes!("s-grid", is_editable.then_some("s-editable"))} role="img" {onclick}><title>{ &grid.spoken }</title>{ for grid.parts().map(|part| layer("", part.to_vec())) }</g> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -14,8 +14,8 @@ use crate::page::widgets::context::{send, use_lang};
 
 pub(crate) const GIVEN_LOGS: Text = Text::new("Start from given logs", "从给定的日志开始");
 const HOW: Text = Text::new(
-    "Type the term of each entry, as in 1 1 4 or 114. You can paste several lines at once.",
-    "依次填写每条日志的任期，例如 1 1 4 或 114。也可以一次粘贴多行。",
+    "Type the term of each entry, as in 1,1,4 or 114. You can paste several lines.",
+    "依次填写每条日志的任期，例如 1,1,4 或 114。也可以一次粘贴多行。",
 );
 const AS_IN_PAPER: Text = Text::new(
     "As in the paper, pre-vote and the no-op are then off.",
@@ -139,8 +139,8 @@ fn LogForm(LogFormProps { setup }: &LogFormProps) -> Html {
         on_term(&|table| table.term.clone_from(&text));
     };
     let highest = GivenLogs::read(&table.rows, "", &names).ok().map(|logs| logs.term().to_string());
-    let too_many =
-        overflow.map(|count| fill(TOO_MANY.say(lang), &[count, most].map(|n| n.to_string())));
+    let too_many = overflow
+        .map(|count| fill(TOO_MANY.say(lang), &[count, most].map(|number| number.to_string())));
     html! {
         <form class="log-table" onsubmit={start.reform(|event: SubmitEvent| event.prevent_default())}>
             <p class="gloss">{ HOW.say(lang) }</p>
