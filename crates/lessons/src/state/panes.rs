@@ -64,12 +64,14 @@ impl LessonState {
         self.lesson.is_own() && self.written_show(self.at).is_some()
     }
 
-    /// Tells whether this is the last screen of a built-in introduction, which shows its last run whole.
+    /// Tells whether this is the last screen of a built-in introduction, which shows its last run whole. One that is about
+    /// given logs keeps those in sight instead.
     pub fn is_at_figure(&self) -> bool {
         self.lesson.is_introduction()
             && !self.lesson.is_own()
             && self.ends()
             && self.own_try.is_none()
+            && self.timeline().setup().settings.logs().is_empty()
     }
 
     /// Tells whether the history's bars take the stage's place. They wait until the part's steps have been played.

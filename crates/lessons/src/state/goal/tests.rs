@@ -327,7 +327,8 @@ fn every_introduction_ends_on_its_figure_and_compares_no_runs() {
     for lesson in sweep(LESSONS.iter().filter(|lesson| lesson.is_introduction())) {
         let mut lesson_state = lesson_state(lesson.id);
         lesson_state.turn_to(lesson_state.count());
-        assert!(lesson_state.is_at_figure(), "{}", lesson.id);
+        let has_logs = !lesson.subject().settings.logs().is_empty();
+        assert_ne!(lesson_state.is_at_figure(), has_logs, "{}", lesson.id);
         assert!(lesson_state.before_and_after(Lang::En).is_none(), "{}", lesson.id);
     }
 }

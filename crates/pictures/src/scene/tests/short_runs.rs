@@ -93,7 +93,8 @@ fn only_a_run_that_hides_something_needs_zoom() {
 
 #[test]
 fn each_introduction_ends_on_a_figure_with_all_its_labels() {
-    for lesson in LESSONS.iter().filter(|lesson| lesson.is_introduction()) {
+    let introductions = LESSONS.iter().filter(|lesson| lesson.is_introduction());
+    for lesson in introductions.filter(|lesson| lesson.subject().settings.logs().is_empty()) {
         let end = open(lesson.id, LessonState::count);
         assert!(end.is_at_figure() && end.calls_timeline(), "{}", lesson.id);
         let scene = drawn(end.timeline(), end.position(), (1440.0, 480.0), Lang::En);
