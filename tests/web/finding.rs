@@ -10,7 +10,7 @@ use crate::driver::*;
 async fn the_map_has_every_lesson_and_the_playground_every_protocol() {
     let page = Page::open("#learn").await;
     let count = |selector| document().query_selector_all(selector).unwrap().length();
-    assert_eq!((count(".map-chapter .map-row"), count(".map-recipes .map-row")), (79, 8));
+    assert_eq!((count(".map-chapter .map-row"), count(".map-recipes .map-row")), (80, 8));
     assert_eq!(part(".map-row").all().len(), 38 + 6, "the core and the levels are in sight");
     page.press(link("Playground")).await;
     let links = part("li a[href^='#playground/']").all();
