@@ -138,6 +138,10 @@ fn logs_that_raft_cannot_leave_behind_are_refused_with_the_reason() {
             "log replica-b 1 4\nterm 3",
             "line 3, column 6: the current term cannot be 3, because replica-b has an entry of term 4",
         ),
+        (
+            "log replica-a 1 2\nlog replica-b 1 1 2",
+            "term 2 begins at index 2 in replica-a and at index 3 in replica-b",
+        ),
         ("log replica-a 1 x", "“x” is not a term"),
         ("log replica-a 1 0", "“0” is not a term"),
         ("term 100", "“100” is not a term; write whole numbers from 1 to 99"),

@@ -18,6 +18,7 @@ async fn typed_logs_decide_who_is_elected_and_each_vote_says_why() {
     page.has(on_stage("replica-a*crashed*"));
     page.press(button("replica-c").inside(part(".election"))).await;
     page.says("replica-b refuses replica-c, whose last term is earlier (1 < 2).");
+    page.says("With its own, replica-c has 1 of 3 votes, and needs 2.");
     page.press(button("replica-b").inside(part(".election"))).await;
     page.says("replica-c votes for replica-b, whose last term is later (2 > 1).");
     page.has(on_stage("replica-b*leader*"));
@@ -36,6 +37,19 @@ async fn typed_logs_survive_a_reload_and_a_link() {
     assert_eq!(page.value(field("replica-b")), "1 1 2");
     assert_eq!(page.value(field("Current term")), "2");
     page.has(on_stage("replica-a*crashed*"));
+}
+
+#[wasm_bindgen_test]
+async fn typed_logs_outlast_a_visit_to_the_draft_that_they_have_left() {
+    let page = Page::open("#playground/agree/raft/draft").await;
+    page.press(button("Edit logs")).await;
+    page.fill(field("replica-a"), "1 1 2 / 1 1 2 / 1 1").await;
+    page.press(button("Start")).await;
+    page.back().await;
+    page.lacks(part(".election"));
+    page.forward().await;
+    page.press(button("Edit logs")).await;
+    assert_eq!(page.value(field("replica-b")).trim(), "1 1 2");
 }
 
 #[wasm_bindgen_test]

@@ -121,10 +121,17 @@ fn half_done(case: &Case, mark: Marker) {
     if transfer.times() > 1 {
         return booked_again(case, mark);
     }
+    // A service that has called the transfer off owes the payees nothing.
+    let is_called_off =
+        case.parts.iter().filter(|(_, part)| part.books.accounts.is_empty()).any(|(_, part)| {
+            case.payment(part).is_some_and(|own| own.booked(Booked::Refused).next().is_some())
+        });
     for (nth, (bank, part)) in case.banks().enumerate() {
         let own = case.payment(part);
         let has = |state| own.is_some_and(|own| own.booked(state).next().is_some());
         let text = match own.map_or(0, net) {
+            0 if is_called_off => continue,
+            ..0 if is_called_off => phrase!("never refunded", "始终没有退款"),
             // With a shared limit, a transfer involves only some of the banks.
             0 if has(Booked::Pending) || !case.score.books.share_a_limit.is_empty() => continue,
             0 if case.forgotten.contains(&(*bank, transfer.id)) => {

@@ -26,6 +26,10 @@ const MISMATCH: Text = Text::new(
     "both {} and {} have term {} at index {}, but differ at index {}; that breaks Log Matching",
     "{} 和 {} 在索引 {3} 的任期都是 {2}，在索引 {4} 却不一致。这违反了日志匹配特性（Log Matching）。",
 );
+const TWO_BEGINNINGS: Text = Text::new(
+    "term {} begins at index {} in {} and at index {} in {}, but its one leader began it at one index",
+    "任期 {0} 在 {2} 从索引 {1} 开始，在 {4} 却从索引 {3} 开始。一个任期只有一位领导者，起点只能有一个。",
+);
 const TERM_TOO_LOW: Text = Text::new(
     "the current term cannot be {}, because {} has an entry of term {}",
     "当前任期不能是 {}，因为 {} 已有任期 {} 的日志。",
@@ -83,7 +87,7 @@ impl GivenLogs {
     ///
     /// # Errors
     /// Fails at the first text that cannot be read, and for logs that no run of Raft could leave behind because their
-    /// terms fall, they break Log Matching, or an entry's term has not begun.
+    /// terms fall, they break Log Matching, a term begins at two indexes, or an entry's term has not begun.
     #[inline(never)]
     pub fn read(typed: &[TypedLog], term: &str, names: &[String]) -> Result<GivenLogs, LogsError> {
         let mut logs: Vec<GivenLog> = Vec::new();
@@ -91,8 +95,10 @@ impl GivenLogs {
             let checked = typed.read().and_then(|log| {
                 log.check_order()?;
                 let mut earlier = logs.iter().zip(names);
-                earlier
-                    .try_for_each(|(other, its_name)| log.check_match(other, [its_name, name]))?;
+                earlier.try_for_each(|(other, its_name)| {
+                    log.check_match(other, [its_name, name])?;
+                    log.check_beginnings(other, [its_name, name])
+                })?;
                 Ok(log)
             });
             logs.push(checked.map_err(|error| LogsError { replica: Some(nth), ..error })?);
@@ -163,6 +169,22 @@ impl GivenLog {
             None => Ok(()),
         }
     }
+
+    /// Checks that a term which both logs have begins at the same index in both.
+    fn check_beginnings(
+        &self,
+        other: &GivenLog,
+        [one, two]: [&String; 2],
+    ) -> Result<(), LogsError> {
+        for term in &self.terms {
+            let [theirs, own] =
+                [other, self].map(|log| 1 + log.terms.partition_point(|earlier| earlier < term));
+            if theirs != own && other.terms.contains(term) {
+                return Err(LogsError::new(TWO_BEGINNINGS, &[term, &theirs, one, &own, two]));
+            }
+        }
+        Ok(())
+    }
 }
 
 impl TypedLog {
@@ -175,7 +197,7 @@ impl TypedLog {
         let mut words = words(&self.terms);
         if let [only] = &words[..]
             && only.bytes().all(|byte| byte.is_ascii_digit())
-            && (only.len() != 2 || !self.terms.contains([',', '，']))
+            && (only.len() != 2 || !self.terms.contains([',', '，', '0']))
         {
             words = only.chars().map(String::from).collect();
         }

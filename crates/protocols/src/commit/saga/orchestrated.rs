@@ -199,10 +199,13 @@ impl Actor for Saga {
 
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         let known = node.memory.map_or(node.disk.saga, |service| service.saga);
-        if known.is_some_and(|saga| saga.outcome.is_none() || saga.owes()) {
-            let rest = Booking { at: node.id, amount: Default::default(), state: Booked::Pending };
-            score.books.payment(self.transfer, AMOUNT).bookings.push(rest);
-        }
+        let state = match known {
+            Some(saga) if saga.outcome.is_none() || saga.owes() => Booked::Pending,
+            Some(saga) if saga.debt.0 == Some(Debt::Swallowed) => Booked::Refused,
+            _ => return,
+        };
+        let rest = Booking { at: node.id, amount: Default::default(), state };
+        score.books.payment(self.transfer, AMOUNT).bookings.push(rest);
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

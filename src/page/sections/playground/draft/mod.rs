@@ -118,12 +118,13 @@ fn differs(one: &Setup, other: &Setup) -> bool {
     Setup { seed: other.seed, draws: other.draws.clone(), ..one.clone() } != *other
 }
 
-/// Returns the draft that a run is in, or that it can be switched to.
+/// Returns the draft that a run is in, or that it can be switched to. A switch would lose given logs.
 pub(crate) fn draft_for(run: &Run) -> Option<Rc<FirstDraft>> {
     let may_switch = run.section == Section::Playground
         && run.is_free()
         && run.script().is_none()
-        && run.guide.lesson.is_none();
+        && run.guide.lesson.is_none()
+        && run.look().setup().settings.logs().is_empty();
     run.draft.clone().or_else(|| FirstDraft::of(may_switch.then(|| run.look().setup().entry)?))
 }
 

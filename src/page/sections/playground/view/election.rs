@@ -1,8 +1,10 @@
 //! Beside a run from given logs: a button for each replica that can stand, and each vote with its reason.
 
+use faultline_engine::Timeline;
+use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::NodeId;
-use faultline_protocols::agree::event::VOTES;
+use faultline_protocols::agree::event::{STANDS, VOTES};
 use faultline_protocols::simulation::{Event, Health};
 use yew::prelude::*;
 
@@ -15,6 +17,10 @@ const WHO: Text = Text::new("Who can be elected?", "谁能当选？");
 const HOW: Text = Text::new(
     "Each button starts from the given logs, and times that replica out.",
     "每个按钮都从给定的日志重新开始，并让该副本选举超时。",
+);
+const TALLY: Text = Text::new(
+    "With its own, {} has {} of {} votes, and needs {}.",
+    "算上自己的一票，{} 得到 {}/{} 票，当选需要 {} 票。",
 );
 
 /// Draws the buttons and the votes, if the run has given logs.
@@ -47,5 +53,24 @@ fn votes(run: &Run, lang: Lang) -> Html {
     let vote = |event: &Event| {
         html! { <li class={(*event.verb == VOTES).then_some("granted")}>{ narrate::event_sentence(lang, &names, event) }</li> }
     };
-    html! { <ul class="ballot">{ for given_logs::latest_votes(&now).into_iter().map(vote) }</ul> }
+    let votes = given_logs::latest_votes(&now);
+    html! {
+        <>
+            <ul class="ballot">{ for votes.iter().copied().map(vote) }</ul>
+            <p class="gloss" role="status">{ tally(&now, &votes, &names, lang) }</p>
+        </>
+    }
+}
+
+/// Counts the candidate's votes. Returns `None` during a pre-vote, of which only the refusals are listed.
+fn tally(run: &Timeline, votes: &[&Event], names: &[String], lang: Lang) -> Option<String> {
+    let (candidate, term) = (votes.first()?.number("node")? as usize, votes[0].number("term"));
+    let mut events = run.index().events_between(1, run.position()).iter();
+    events.find(|(_, event)| {
+        *event.verb == STANDS && event.node.index() == candidate && event.number("term") == term
+    })?;
+    let (granted, all) =
+        (votes.iter().filter(|vote| *vote.verb == VOTES).count(), cluster::members(run).len());
+    let [has, all, needs] = [granted + 1, all, all / 2 + 1].map(|count| count.to_string());
+    Some(fill(TALLY.say(lang), &[names.get(candidate)?, &has, &all, &needs]))
 }

@@ -14,8 +14,9 @@ use crate::page::widgets::context::{send, use_lang};
 
 pub(crate) const GIVEN_LOGS: Text = Text::new("Start from given logs", "从给定的日志开始");
 const HOW: Text = Text::new(
-    "Type the term of each entry, as in 1,1,4 or 114. You can paste several lines.",
-    "依次填写每条日志的任期，例如 1,1,4 或 114。也可以一次粘贴多行。",
+    "Type the term of each entry, as in 1,1,4 or 114. You can paste several lines. \
+     Whether each term’s leader could have been elected is not checked.",
+    "依次填写每条日志的任期，例如 1,1,4 或 114。也可以一次粘贴多行。不检查各任期的领导者当时能否当选。",
 );
 const AS_IN_PAPER: Text = Text::new(
     "As in the paper, pre-vote and the no-op are then off.",
@@ -45,9 +46,9 @@ impl LogTable {
         LogTable { rows: (0..replicas).map(|nth| logs.of(nth).typed()).collect(), term }
     }
 
-    /// Puts a text into a row. Its further lines go into the rows below.
+    /// Puts a text into a row. Its further lines, or its parts after a `/`, go into the rows below.
     fn type_into(&mut self, first: usize, text: &str) {
-        let lines = text.trim_end_matches(['\r', '\n']).split('\n');
+        let lines = text.trim_end_matches(['\r', '\n']).split(['\n', '/']);
         for (nth, line) in (first..).zip(lines) {
             self.rows.resize(self.rows.len().max(nth + 1), TypedLog::default());
             self.rows[nth].terms = line.into();
