@@ -15,6 +15,7 @@ const SCRIPTS: &str = "src/scripts";
 const PROTOCOLS: &str = "../protocols/src";
 const GLOSSARY: &str = "../protocols/src/glossary";
 const LEVELS: &str = "src/levels/levels.txt";
+const CLOSING: &str = "src/closing.txt";
 /// The only lesson that is compiled into the page. The others are loaded from `lessons.txt`.
 const FIRST_LESSON: &str = "the-lock-that-expired";
 /// The listing of `FIRST_LESSON`, and the files that it includes.
@@ -51,7 +52,7 @@ fn main() -> io::Result<()> {
     fs::write(out.join("scripts.rs"), format!("&[\n{list}]"))
 }
 
-/// Joins scripts, listings, mistakes, drafts, purposes, levels and the glossary, each after a form feed and its name. `src/page/shell/view/texts.rs` loads them.
+/// Joins scripts, listings, mistakes, drafts, purposes, levels, closing challenges and the glossary, each after a form feed and its name. `src/page/shell/view/texts.rs` loads them.
 fn loaded_later() -> io::Result<String> {
     let mut all = String::new();
     for (name, text) in scripts_of_page()? {
@@ -63,6 +64,8 @@ fn loaded_later() -> io::Result<String> {
     all += &joined("purposes")?;
     all += "\x0clevels.txt\n";
     all += &without_comments(&fs::read_to_string(LEVELS)?);
+    all += "\x0cclosing.txt\n";
+    all += &fs::read_to_string(CLOSING)?;
     all += "\x0cglossary.terms\n";
     all.extend(read(GLOSSARY, "terms")?.iter().map(|(_, text)| without_comments(text)));
     Ok(all)

@@ -171,8 +171,8 @@ fn a_module_that_is_not_simulated_is_refused_at_its_first_use() {
 fn a_key_expires_at_its_date_however_late_the_command_comes() {
     let script = |until: &str, times: u8| {
         format!(
-            "run lock/python\nset persistence fsync-always\nat 0s slow worker-a -> redis 10s\nat 0s submit order 42\n\
-             play until {until}\nexpect redis expires {times} times\n\nprogram\n\
+            "run lock/python\nset persistence fsync-always\nset ask-again 60s\nat 0s slow worker-a -> redis 10s\n\
+             at 0s submit order 42\nplay until {until}\nexpect redis expires {times} times\n\nprogram\n\
              import time, redis\n\ndef pay(order):\n    \
              date, client = int(time.time()) + 30, redis.Redis(socket_timeout=None)\n    \
              client.incr('tries')\n    client.set('lock', 1, nx=True, exat=date)\n    \

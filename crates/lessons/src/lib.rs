@@ -17,7 +17,7 @@ mod caption_tests;
 mod changes;
 pub mod chapters;
 mod choices;
-mod closing;
+pub mod closing;
 mod cover;
 pub mod drafts;
 mod duration;

@@ -4,6 +4,7 @@ use faultline_engine::Instruction;
 use faultline_kernel::{Action, NodeId};
 use faultline_lessons::{LessonState, with_recipes};
 use faultline_pictures::scene::labels::Rect;
+use faultline_protocols::Role;
 use faultline_tiers::sweep;
 
 use super::*;
@@ -52,12 +53,20 @@ fn a_question_on_a_phone_leaves_the_machines_in_their_order() {
     for lesson in sweep(with_recipes()) {
         let run = Run::of_lesson(LessonState::new(lesson.clone()).unwrap());
         let mut motion = Motion::new(&props(&run, PHONE[0]));
+        let replicas = run.look().world().nodes_as(Role::Replica);
         let [cover, question] = PHONE.map(|size| {
             motion.follow(&props(&run, size));
             let neighbours = motion.layout.places.windows(2);
-            let is_above = |one: Rect, next: Rect| one.y + one.h < next.y;
+            let is_above = |one: Rect, next: Rect, is_ring: bool| match is_ring {
+                // Neighbours on a flat ring overlap in height.
+                true => one.y + 1.0 < next.y,
+                false => one.y + one.h < next.y,
+            };
             neighbours
-                .map(|pair| (pair[0].node, is_above(pair[0].card, pair[1].card)))
+                .map(|pair| {
+                    let is_ring = pair.iter().all(|place| replicas.contains(&place.node));
+                    (pair[0].node, is_above(pair[0].card, pair[1].card, is_ring))
+                })
                 .collect::<Vec<_>>()
         });
         assert_eq!(cover, question, "{}", lesson.id);

@@ -127,6 +127,7 @@ fn every_lesson_with_a_goal_opens_healthy_unless_its_requests_do_the_damage() {
         "the-lock-that-was-released-before-the-commit",
         "the-sum-that-was-checked-twice",
         "bob-has-spent-it",
+        "the-refund-that-bounced",
         "one-click-too-many",
         "the-job-that-ran-twice",
         "the-batch-that-took-too-long",

@@ -103,6 +103,7 @@ fn random_messages_lose_nothing_and_leave_nothing_to_settle() {
         let (mut rng, mut page) = (Pcg32::seed_from_u64(seed), State::new(Lang::En, true));
         for taken in 1..=by_tier(100, 1_000) {
             let done = page.cx.progress.finished_lessons().to_vec();
+            let own = page.cx.progress.own_lessons().to_vec();
             page.cx.window.reduces_motion = rng.random_bool(0.5);
             page.cx.window.now_ms += 300.0;
             if let Some(message) = random_messages::message(&mut rng, &page) {
@@ -116,7 +117,17 @@ fn random_messages_lose_nothing_and_leave_nothing_to_settle() {
                 !page.shows_player() || page.player().shows_own_run(&page.cx),
                 "seed {seed}, message {taken}"
             );
-            assert!(page.cx.progress.finished_lessons().starts_with(&done));
+            // An edit gives an own lesson a new id, to which its tick moves.
+            let still_done = page.cx.progress.finished_lessons();
+            let is_kept = |(old, new): (&String, &String)| {
+                old == new
+                    || own.contains(&old.as_str())
+                        && page.cx.progress.own_lessons().contains(&new.as_str())
+            };
+            assert!(
+                still_done.len() >= done.len() && done.iter().zip(still_done).all(is_kept),
+                "seed {seed}, message {taken}: {done:?} became {still_done:?}"
+            );
             while page.cx.runs.count() > 4 {
                 page.send(PlayerMessage::Close(nth_run(&page, rng.random_range(0..5))));
             }
