@@ -32,7 +32,7 @@ const TOO_MANY: Text = Text::new(
     "这样一共有 {} 份日志，而副本最多只能有 {} 个。",
 );
 
-/// What the user has typed so far.
+/// The logs and the current term, as the user has typed them so far.
 #[derive(Clone, PartialEq)]
 struct LogTable {
     rows: Vec<TypedLog>,
