@@ -17,6 +17,7 @@ const DESCRIPTIVE: &[&str] =
 /// The special names that mean something else here than in CPython.
 const HIDDEN: &[&str] = words! {
     __annotations__ __dataclass_fields__ __frozen__ __metaclass__ __native__ __unique__ __abstract__ __generic__
+    __await__
 };
 
 /// Attributes that some of CPython's exceptions have, and ours lack.
@@ -94,7 +95,7 @@ impl<'p> Interpreter<'p> {
                 None => return self.part_of_module(module.file, name),
                 found => found,
             },
-            (Value::Marker(Marker::Typing), _) => self.name_of_typing(name),
+            (Value::Marker(Marker::Typing), _) => self.name_of_typing(name)?,
             _ => {
                 methods::find(of, name).map(|name| Value::NativeMethod(Rc::new((of.clone(), name))))
             }
@@ -113,7 +114,11 @@ impl<'p> Interpreter<'p> {
         if name == "__dict__" && has_exact_dict(object) {
             return self.copy_of(&object.attributes).map(Some);
         }
-        let found = match self.bind_to(of, object.class.find(name)) {
+        let in_class = match object.class.find(name) {
+            None => self.part_of_class(&object.class, name)?,
+            found => found,
+        };
+        let found = match self.bind_to(of, in_class) {
             Ok(None) if is_special(name) => return Ok(None),
             Ok(None) => Ok(None),
             Err(Stop::Raise(error)) if self.is_builtin_error(&error, "AttributeError") => {
@@ -205,6 +210,7 @@ impl<'p> Interpreter<'p> {
                 _ if by_us || object.class.file == PROGRAM || object.class.is_exception() => {
                     Some(&object.attributes)
                 }
+                _ if object.class.is_thread_local() => Some(&object.attributes),
                 // The real library might read a new attribute, and ours would not.
                 _ => {
                     Some(&object.attributes).filter(|all| all.has(&name) && !name.starts_with('_'))
@@ -296,7 +302,7 @@ fn has_exact_dict(object: &Object) -> bool {
 fn is_hidden(of: &Value, name: &str) -> bool {
     match class_behind(of) {
         _ if is_special(name) => HIDDEN.contains(&name),
-        Some(class) => class.file > BUILTINS && !class.is_exception(),
+        Some(class) => class.file > BUILTINS && !class.is_exception() && !class.is_thread_local(),
         None => matches!(of, Value::Module(_)),
     }
 }
@@ -305,6 +311,7 @@ fn is_hidden(of: &Value, name: &str) -> bool {
 fn owner<'p>(of: &Value<'p>) -> &'p str {
     match of {
         Value::Module(module) => modules::name_of(module.file),
+        _ if class_behind(of).is_some_and(|class| class.is_thread_local()) => "_thread._local",
         Value::Class(class) => class.name,
         Value::Native(name) => name,
         _ => of.type_name(),

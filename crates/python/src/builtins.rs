@@ -9,7 +9,7 @@ use crate::calls::Named;
 use crate::iteration::Range;
 use crate::names::{find, is_special, words};
 use crate::value::Value;
-use crate::{Interpreter, Run};
+use crate::{Interpreter, Run, coroutines};
 
 const TYPES: &[&str] = words! {
     str int bytes float bool list dict tuple set frozenset type super range property classmethod staticmethod
@@ -17,7 +17,8 @@ const TYPES: &[&str] = words! {
 
 const FUNCTIONS: &[&str] = words! {
     isinstance len _host getattr hasattr setattr abs callable chr divmod format hash issubclass iter next ord pow
-    print repr round _blank_object _digest _in_any_order _math _note_unset _resume _run_event_loop
+    print repr round _blank_object _digest _event_loop _in_any_order _is_async _math _note_unset _resume
+    _run_event_loop
 };
 
 /// The other names that CPython has built in, besides those like `__file__`.
@@ -245,6 +246,8 @@ impl<'p> Interpreter<'p> {
             ("hash", [Value::Str(_) | Value::Bytes(_)]) => {
                 return self.gap("hash() of a text differs between processes; use hashlib");
             }
+            ("_event_loop", []) => self.event_loop(),
+            ("_is_async", [one]) => Value::Bool(coroutines::is_async(one)),
             _ if name.starts_with('_') => return self.serve_module(name, arguments),
             _ => return self.apply_to_numbers(name, arguments),
         }))

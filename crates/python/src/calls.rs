@@ -10,7 +10,7 @@ use crate::generators::Code;
 use crate::modules::{self, PROGRAM};
 use crate::names::Names;
 use crate::scopes::{Env, Kind, MOST_NAMES, Scope, Variables};
-use crate::value::{Body, Function, Value};
+use crate::value::{Body, Function, Marker, Value};
 use crate::{Interpreter, Run, Stop};
 
 pub(super) type Named<'p> = Vec<(Rc<str>, Value<'p>)>;
@@ -84,6 +84,9 @@ impl<'p> Interpreter<'p> {
             Value::Class(class) => self.nested(|run| run.make(class, arguments, named)),
             Value::Native(name) => self.nested(|run| run.native(name, arguments, named)),
             Value::NativeMethod(method) => self.method(&method.0, method.1, arguments, named),
+            Value::Marker(Marker::Annotation) => self.unsupported(
+                "calling a name that is only for type annotations here, such as NamedTuple(…) or @overload,",
+            ),
             _ => match self.special(function, "__call__")? {
                 Some(method) => self.nested(|run| run.call(&method, arguments, named)),
                 None => {

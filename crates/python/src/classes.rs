@@ -60,12 +60,18 @@ impl<'p> Class<'p> {
         self.is_builtin("BaseException")
     }
 
+    /// Whether it is `threading.local`, whose objects have only the attributes that the program gives them.
+    pub(super) fn is_thread_local(&self) -> bool {
+        self.name == "_local" && modules::name_of(self.file) == "threading.local"
+    }
+
     /// Whether no part of it stands in for a class of a library, which has more than ours.
     pub(super) fn is_fully_known(&self) -> bool {
         self.lineage().all(|class| {
             class.file == PROGRAM
                 || (class.file == BUILTINS && !class.name.starts_with('_'))
                 || (class.name == "ABC" && modules::name_of(class.file) == "abc")
+                || class.is_thread_local()
         })
     }
 }

@@ -9,9 +9,10 @@ use std::rc::Rc;
 use ruff_python_ast::Stmt;
 
 use crate::generators::{Code, Generator, State};
+use crate::names::Names;
 use crate::scopes::Env;
-use crate::value::Value;
-use crate::{Interpreter, Run, Stop};
+use crate::value::{Body, Value};
+use crate::{Interpreter, Run, Stop, modules};
 
 impl<'p> Interpreter<'p> {
     /// Makes the result of calling an `async def`, whose arguments are in `env`.
@@ -25,8 +26,9 @@ impl<'p> Interpreter<'p> {
     #[inline(never)]
     pub(super) fn wait_for(&mut self, value: &Value<'p>) -> Run<'p> {
         let Value::Coroutine(coroutine) = value else {
-            if self.special(value, "__await__")?.is_some() {
-                return self.unsupported("`await` on an object with __await__");
+            // Only classes of our modules have it, and there it is an `async def`.
+            if let Some(coroutine) = self.call_special(value, "__await__", &[])? {
+                return self.wait_for(&coroutine);
             }
             let why = format!("object {} can't be used in 'await' expression", value.type_name());
             return self.mismatch("`await` on", &[value], why);
@@ -62,11 +64,33 @@ impl<'p> Interpreter<'p> {
 
     /// Runs a coroutine for `asyncio.run`, which fails inside another one.
     pub(super) fn run_event_loop(&mut self, main: &Value<'p>) -> Run<'p> {
-        let is_running = |held: &Value| matches!(held, Value::Coroutine(coroutine) if coroutine.state.get() == State::Running);
         if self.held.iter().any(is_running) {
             let why = "asyncio.run() cannot be called from a running event loop";
             return self.fail("RuntimeError", why);
         }
         self.wait_for(main)
     }
+
+    /// Identifies the running event loop: by the coroutine of its `asyncio.run`, or as `True` if it is the worker's.
+    pub(super) fn event_loop(&self) -> Value<'p> {
+        let is_in_run = self.at.iter().any(|(file, _)| modules::name_of(*file) == "asyncio");
+        match self.held.iter().find(|held| is_running(held)) {
+            Some(main) if is_in_run => main.clone(),
+            _ => Value::Bool(true),
+        }
+    }
+}
+
+fn is_running(value: &Value) -> bool {
+    matches!(value, Value::Coroutine(coroutine) if coroutine.state.get() == State::Running)
+}
+
+/// Tells whether a value is a function or a method that was defined with `async def`.
+pub(super) fn is_async(value: &Value) -> bool {
+    let function = match value {
+        Value::Function(function) => function,
+        Value::Method(method) => &method.1,
+        _ => return false,
+    };
+    matches!(function.body, Body::Async(_)) && !Names::of(function).yields
 }

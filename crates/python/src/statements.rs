@@ -249,13 +249,13 @@ impl<'p> Interpreter<'p> {
         it.names.iter().try_for_each(|alias| {
             let path = alias.name.as_str();
             match (&alias.asname, path.split_once('.')) {
-                (Some(name), _) => self.bind_import(env, name, |run| run.import(path)),
+                (Some(name), _) => self.bind_import(env, name, |run| run.import(path, None)),
                 // `import redis.exceptions` gives the program `redis`.
                 (None, Some((first, _))) => {
-                    self.bind_import(env, first, |run| run.import(path))?;
-                    self.bind_import(env, first, |run| run.import(first))
+                    self.bind_import(env, first, |run| run.import(path, None))?;
+                    self.bind_import(env, first, |run| run.import(first, None))
                 }
-                (None, None) => self.bind_import(env, path, |run| run.import(path)),
+                (None, None) => self.bind_import(env, path, |run| run.import(path, None)),
             }
         })
     }
@@ -268,9 +268,12 @@ impl<'p> Interpreter<'p> {
             }
             self.bind_import(env, alias.asname.as_ref().unwrap_or(&alias.name), |run| {
                 let (Some(path), 0) = (&it.module, it.level) else {
-                    return run.gap("a program is one file here; paste the code that it imports");
+                    return run.gap(format!(
+                        "a program is one file here; paste the definition of `{}` into it",
+                        alias.name
+                    ));
                 };
-                let module = run.import(path)?;
+                let module = run.import(path, Some(&alias.name))?;
                 run.attribute(&module, &alias.name)
             })
         })

@@ -27,7 +27,7 @@ impl<'p> Interpreter<'p> {
 
     /// Runs the program's top level. Refuses a statement that replaces a given name.
     pub(super) fn load_transfer(&mut self, body: &'p [Stmt], module: &Env<'p>) -> Run<'p, ()> {
-        let banks = self.import(BANKS)?;
+        let banks = self.import(BANKS, None)?;
         for name in GIVEN {
             let given = self.attribute(&banks, name)?;
             self.set(module, name, given)?;

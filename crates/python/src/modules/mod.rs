@@ -6,6 +6,7 @@ use std::sync::{LazyLock, OnceLock};
 
 use ruff_python_ast::Stmt;
 
+use crate::classes::Class;
 use crate::scopes::{Env, Scope};
 use crate::value::{Marker, Value};
 use crate::{Interpreter, Run, hints};
@@ -30,7 +31,10 @@ const TEXTS: &[(&str, &str)] = texts! {
     "_requests_encoding" "_world" "bank" "base64" "contextlib" "dataclasses" "datetime" "functools" "hashlib" "hmac"
     "json" "logging" "math" "os" "random" "redis" "redis.backoff" "redis.client" "redis.exceptions" "redis.lock"
     "redis.retry" "requests" "requests.exceptions" "secrets" "socket" "string" "threading" "time" "uuid"
-    "banks" "abc" "contextlib.ExitStack" "enum" "asyncio"
+    "banks" "abc" "contextlib.ExitStack" "enum" "asyncio" "asyncio.iscoroutine" "asyncio.iscoroutinefunction" "inspect"
+    "logging.Formatter" "logging.Logger.addHandler" "logging.NullHandler" "logging.StreamHandler" "redis.asyncio"
+    "redis.asyncio.client" "redis.asyncio.connection" "redis.asyncio.lock" "redis.asyncio.retry" "threading.local"
+    "typing.NewType"
 };
 
 /// Only for annotations, which are not looked at.
@@ -92,14 +96,30 @@ impl<'p> Interpreter<'p> {
 
     /// Loads an attribute of a module that has a file of its own: a submodule, or a class that few programs use.
     pub(crate) fn part_of_module(&mut self, file: u8, name: &str) -> Run<'p, Option<Value<'p>>> {
-        Ok(match self.module(&format!("{}.{name}", name_of(file)))? {
+        self.part_of(name_of(file), name)
+    }
+
+    /// Loads a method that has a file of its own, so that adding it left the state of its class unchanged.
+    pub(crate) fn part_of_class(
+        &mut self,
+        class: &Class,
+        name: &str,
+    ) -> Run<'p, Option<Value<'p>>> {
+        if class.file <= BUILTINS {
+            return Ok(None);
+        }
+        self.part_of(&format!("{}.{}", name_of(class.file), class.name), name)
+    }
+
+    fn part_of(&mut self, owner: &str, name: &str) -> Run<'p, Option<Value<'p>>> {
+        Ok(match self.module(&format!("{owner}.{name}"))? {
             Some(Value::Module(part)) if let Some(class) = part.variables.get(name) => Some(class),
             found => found,
         })
     }
 
-    /// `import redis.exceptions` gives the last part.
-    pub(super) fn import(&mut self, path: &str) -> Run<'p> {
+    /// `import redis.exceptions` gives the last part. `wanted` is the name after `from … import`.
+    pub(super) fn import(&mut self, path: &str, wanted: Option<&str>) -> Run<'p> {
         if OF_TYPES.contains(&path) {
             return Ok(Value::Marker(Marker::Typing));
         }
@@ -109,7 +129,7 @@ impl<'p> Interpreter<'p> {
         let found =
             if is_private || self.lacks_servers_of(first) { None } else { self.module(first)? };
         let Some(mut module) = found else {
-            let instead = hints::instead_of_module(first, self.is_transfer);
+            let instead = hints::instead_of_module(first, wanted, self.is_transfer);
             return self.gap(format!("the module {first} is not simulated; {instead}"));
         };
         for part in parts {
@@ -119,12 +139,13 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Looks up a name of `typing`. Most can be imported and subscripted, and any other use is a gap.
-    pub(super) fn name_of_typing(&self, name: &str) -> Option<Value<'p>> {
-        match name {
+    pub(super) fn name_of_typing(&mut self, name: &str) -> Run<'p, Option<Value<'p>>> {
+        Ok(match name {
+            "NewType" => self.part_of("typing", name)?,
             "TYPE_CHECKING" => Some(Value::Bool(false)),
             "cast" => self.builtins.variables.get("_cast"),
             "TypeVar" | "ParamSpec" => self.builtins.variables.get("_type_variable"),
             _ => Some(Value::Marker(Marker::Annotation)),
-        }
+        })
     }
 }

@@ -86,6 +86,20 @@ fn a_gap_is_told_with_its_line_and_a_remedy() {
         ),
         ("import asyncio\nasyncio.gather()", 2, "asyncio.gather is not", "only in turn"),
         ("import psycopg2; psycopg2.connect()", 1, "the module psycopg2 is not", "no database"),
+        (
+            "from app.db import cache as c\nc.get(1)",
+            2,
+            "the module app is not",
+            "definition of `cache`",
+        ),
+        ("import config\nconfig.URL", 2, "the module config is not", "paste what the program uses"),
+        ("from tenacity import retry\nretry()", 2, "the module tenacity is not", "; --python runs"),
+        (
+            "import typing\ntyping.NamedTuple('A', [])",
+            2,
+            "calling a name that is only for type",
+            "--python",
+        ),
         ("import time\ntime.time(1)", 2, "time.time() with so many arguments", "--python"),
         ("\nasync def pay(order): yield", 2, "the async generator pay()", "--python"),
         (

@@ -1,0 +1,6 @@
+from logging import NullHandler
+
+
+class StreamHandler:
+    setLevel = NullHandler.setLevel
+    setFormatter = NullHandler.setFormatter
