@@ -1,11 +1,13 @@
 """Runs a snippet in CPython with the real libraries. Their sockets lead to the world, so a time-out takes no time."""
 
+import asyncio
 import contextlib
 import gc
 import http
 import io
 import random
 import time
+from collections.abc import Iterable
 from typing import Any
 from unittest import mock
 
@@ -77,6 +79,35 @@ class RedisSocket(Socket):
         self.server.close()
 
 
+class RedisWriter:
+    """The writing end of a connection of redis.asyncio. Each reply, or its fault, is at the reader at once."""
+
+    def __init__(self, world: World, client: Any) -> None:
+        self.socket, self.reader = RedisSocket(world, client), asyncio.StreamReader()
+        self.transport = self
+
+    def writelines(self, parts: Iterable[bytes]) -> None:
+        self.socket.sendall(b"".join(parts))
+        try:
+            self.reader.feed_data(self.socket.recv(1 << 20))
+        except OSError as fault:
+            self.reader.set_exception(fault)
+
+    def is_closing(self) -> bool:
+        return False
+
+    def get_extra_info(self, name: str) -> Any:
+        return self.socket.getpeername() if name in ("peername", "sockname") else None
+
+    def close(self) -> None:
+        self.socket.shutdown(0)
+
+    async def drain(self) -> None:
+        pass
+
+    wait_closed = drain
+
+
 class HttpSocket(Socket):
     def serve(self, sent: bytes) -> str | None:
         head, _, body = sent.partition(b"\r\n\r\n")
@@ -98,12 +129,24 @@ class HttpSocket(Socket):
 
 def run(source: str, world: World) -> str:
     """Returns what the snippet prints."""
+
+    async def connect(client: Any) -> None:
+        client._writer = RedisWriter(world, client)
+        client._reader = client._writer.reader
+
+    async def sleep(seconds: float) -> None:
+        if seconds > 0:
+            world.sleep(seconds)
+
     with (
+        mock.patch.object(redis.asyncio.Connection, "_connect", connect),
         mock.patch.object(redis.Connection, "_connect", lambda client: RedisSocket(world, client)),
         mock.patch.object(urllib3.connection.HTTPConnection, "_new_conn", lambda _: HttpSocket(world, None)),
         mock.patch.multiple(time, sleep=world.sleep, time=lambda: world.clock, monotonic=lambda: world.clock),
         mock.patch.multiple(random, random=lambda: 0.0, uniform=lambda least, _: float(least)),
         mock.patch("redis.retry.sleep", world.sleep),
+        mock.patch("redis.asyncio.retry.sleep", sleep),
+        mock.patch("asyncio.sleep", sleep),
         contextlib.redirect_stdout(io.StringIO()) as printed,
     ):
         variables: dict[str, Any] = {"__name__": "worker"}
