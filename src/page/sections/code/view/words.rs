@@ -85,10 +85,10 @@ static PYTHON: EditorTexts = EditorTexts {
     details: Text::new(
         "For `pay`, you can import redis (with Lock, pipeline and eval), requests, time, datetime, uuid, random, hashlib, json, \
          logging and a few more, and bank: `bank.is_paid(order)` and `bank.charge(order, key=None, token=None)`. For \
-         threads, asyncio or other libraries, use `faultline explore lock.py --python`.",
+         threads, asyncio tasks or other libraries, use `faultline explore lock.py --python`.",
         "`pay` 可以导入 redis（含 Lock、pipeline 和 eval）、requests、time、datetime、uuid、random、hashlib、json、logging \
          等模块，以及 bank：`bank.is_paid(order)` 和 `bank.charge(order, key=None, token=None)`。需要线程、asyncio \
-         或其他库时，请用 `faultline explore lock.py --python`。",
+         任务或其他库时，请用 `faultline explore lock.py --python`。",
     ),
 };
 
