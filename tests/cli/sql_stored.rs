@@ -288,3 +288,77 @@ END $$;
 CREATE FUNCTION debit(amount INT) RETURNS void LANGUAGE sql AS $$ UPDATE a SET n = n - amount WHERE id = 1 $$;";
     assert!(refusal("paste.sql", paste).contains("-- run: pay("));
 }
+
+const CART: &str = "CREATE TABLE stock (id INT PRIMARY KEY, n INT NOT NULL);
+CREATE TABLE cart (buyer INT, item INT, n INT, seen INET, PRIMARY KEY (buyer, item));
+INSERT INTO stock VALUES (1, 9), (2, 1);
+INSERT INTO cart (buyer, item, n) VALUES (1, 1, 1), (1, 2, 1), (2, 2, 1);
+CREATE FUNCTION check_out(who INT) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE line RECORD; free INT;
+BEGIN
+  FOR line IN SELECT * FROM cart WHERE buyer = who ORDER BY item LOOP
+    SELECT n INTO free FROM stock WHERE id = line.item;
+    IF free < line.n THEN RAISE EXCEPTION 'sold out'; END IF;
+    UPDATE stock SET n = n - line.n WHERE id = line.item;
+  END LOOP;
+END $$;
+-- run: check_out(1)
+-- run: check_out(2)
+-- never: oversold
+SELECT * FROM stock WHERE n < 0;";
+
+#[test]
+fn a_loop_oversells_in_its_second_turn_until_it_locks() {
+    assert_eq!(grid("cart.sql", CART), "broken safe_retry safe_retry");
+    let locked = CART.replacen("= line.item;", "= line.item FOR UPDATE;", 1);
+    assert_eq!(grid("cart.sql", &locked), "safe safe_retry safe_retry");
+    let answer = said(&with_file("explore", "cart.sql", &locked, &[]));
+    assert!(!answer.contains("never commits") && !answer.contains("same way"), "{answer}");
+}
+
+#[test]
+fn a_query_in_with_takes_a_job_twice_until_it_locks() {
+    let queue = "CREATE TABLE jobs (id BIGSERIAL PRIMARY KEY, takers INT NOT NULL DEFAULT 0);
+INSERT INTO jobs DEFAULT VALUES;
+-- transaction: take
+WITH next AS (SELECT id FROM jobs WHERE takers = 0 LIMIT 1)
+UPDATE jobs j SET takers = takers + 1 FROM next WHERE j.id = next.id;
+-- never: twice
+SELECT * FROM jobs WHERE takers > 1;";
+    assert_eq!(grid("with.sql", queue), "broken safe_retry safe_retry");
+    let locked = queue.replace("LIMIT 1", "LIMIT 1 FOR UPDATE SKIP LOCKED");
+    assert_eq!(grid("with.sql", &locked), "safe safe_retry safe_retry");
+    assert!(refusal("with.sql", &queue.replace("takers + 1", "next.id")).contains("`WITH"));
+}
+
+#[test]
+fn a_trigger_may_compare_whole_rows_and_sees_no_user_in_the_setup() {
+    let audit = "CREATE TABLE docs (id INT PRIMARY KEY, v INT);
+CREATE TABLE audit (who UUID);
+CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO audit VALUES (auth.uid()); RETURN NULL; END $$;
+CREATE TRIGGER note AFTER UPDATE ON docs FOR EACH ROW WHEN (OLD.* IS DISTINCT FROM NEW.*) EXECUTE FUNCTION note();
+CREATE FUNCTION edit(new_v INT) RETURNS void LANGUAGE sql AS $$ UPDATE docs SET v = new_v $$;
+INSERT INTO docs VALUES (1, 0);
+UPDATE docs SET v = 1;
+-- run: edit(2) AS '00000000-0000-0000-0000-000000000001'
+-- run: edit(2) AS '00000000-0000-0000-0000-000000000002'
+-- never: noted_twice
+SELECT COUNT(who) FROM audit HAVING COUNT(who) > 1;";
+    assert_eq!(grid("audit.sql", audit), "safe safe_retry safe_retry");
+    let two_edits = audit.replacen("edit(2)", "edit(3)", 1);
+    assert_eq!(grid("audit.sql", &two_edits), "broken broken broken");
+}
+
+#[test]
+fn a_quote_that_only_mysql_reads_leaves_postgresql_out() {
+    let quoted = STOCK.replace("'sold out'", r"'it\'s sold out'");
+    assert_eq!(grid("stock-quoted.sql", &quoted), "broken broken safe");
+}
+
+#[test]
+fn a_trigger_that_empties_a_required_column_fails_its_statement() {
+    let emptied = STOCK
+        .replace("INSERT INTO sales (n) VALUES (2);", "")
+        .replace("\nEND //", "\n  SET NEW.n = NULL;\nEND //");
+    assert!(said(&with_file("explore", "stock-null.sql", &emptied, &[])).contains("ERROR 1048"));
+}

@@ -70,8 +70,8 @@ pub struct Coverage {
     passed: Vec<NodeId>,
     /// The errors, each with its line, its message, and whether its call ran alone.
     errors: Vec<(u32, String, bool)>,
-    /// The checks of each call, with the steps that they have led to.
-    checks: Vec<(NodeId, Check, usize)>,
+    /// The checks of each call, with the ways that they have gone.
+    checks: Vec<(NodeId, Check, bool)>,
     /// The secondary indexes that the model assumed the statements use.
     pub indexes: Vec<String>,
 }
@@ -153,7 +153,7 @@ impl Coverage {
     fn record_checks(&mut self, world: &World, app: NodeId, answer: Option<&Answer>) {
         let Some((call, recipe)) = call_of(world, app).zip(self.recipe.as_ref()) else { return };
         let decided = call.checks_after(recipe, answer).into_iter();
-        add_new(&mut self.checks, decided.map(|(check, next)| (app, check, next)));
+        add_new(&mut self.checks, decided.map(|(check, holds)| (app, check, holds)));
     }
 
     /// Lists the lines with a check for which no single call has taken both branches.

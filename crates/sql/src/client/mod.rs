@@ -325,21 +325,25 @@ impl Call {
         }
     }
 
-    /// Stores the count, and the first row for `INTO`. No row gives NULL, except in MySQL's `@name`.
+    /// Stores the count, and the first row for `INTO`, or all for a cursor. No row gives NULL, except in MySQL's `@name`.
     fn keep(&mut self, recipe: &Recipe, answer: &Answer) {
         let Some(Step::Send(command, into)) = self.step(recipe) else { return };
-        let (count, first) = match answer {
-            Answer::Done(_, Some(count)) => (*count, None),
-            Answer::Rows(rows) if command.keeps_last_row => (rows.len() as u64, rows.last()),
-            Answer::Rows(rows) => (rows.len() as u64, rows.first()),
+        let (count, rows) = match answer {
+            Answer::Done(_, Some(count)) => (*count, &[][..]),
+            Answer::Rows(rows) if command.keeps_last_row => {
+                (rows.len() as u64, &rows[rows.len().saturating_sub(1)..])
+            }
+            Answer::Rows(rows) => (rows.len() as u64, &rows[..]),
             _ => return,
         };
         if self.program(recipe).is_some_and(|program| program.reads_row_count) {
             self.set(ROW_COUNT, Datum::whole(count.into()));
         }
-        if first.is_some() || !command.sets_user_variables {
-            for (nth, &slot) in into.iter().enumerate() {
-                self.set(slot, first.and_then(|row| row.get(nth)).cloned().unwrap_or(Datum::Null));
+        if !rows.is_empty() || !command.sets_user_variables {
+            let mut values = rows.iter().flatten().cloned();
+            for &slot in into {
+                self.variables[slot] =
+                    values.next().or((!command.is_cursor).then_some(Datum::Null));
             }
         }
     }

@@ -7,7 +7,7 @@ use super::expr::choice;
 use super::kind::{Kind, Typed, comparable, unified};
 use super::lower::{Lower, line_of, lowercase, simple};
 use super::query::misplaced_random;
-use super::tree::{Action, Advisory, Datum, Decimal, Engine, Expr, Op};
+use super::tree::{Action, Advisory, Cause, Datum, Decimal, Engine, Expr, Op, Refusal};
 use super::{Read, forbid, refuse, unmodelled};
 
 /// A call that has nothing but a name and plain arguments.
@@ -19,11 +19,12 @@ struct Plain<'f> {
 }
 
 fn unknown<T>(call: &str) -> Read<T> {
-    refuse(
+    Err(Refusal::new(
         "`{}` is not modelled. Leave it out, or put its result in its place, as a constant or a parameter. Or is its name misspelt?",
         "模型不支持 `{}`。请去掉它，或用常量、参数直接给出它的结果。也请检查名字是否拼错。",
         &[&Short(call).to_string()],
     )
+    .because(Cause::Unmodelled))
 }
 
 /// Returns a function's name, unless it is in another schema or is one of sqlc's placeholders.
@@ -227,11 +228,12 @@ impl Lower<'_> {
                     self.expr(argument).is_ok_and(|(value, _)| value.has_column())
                 }) =>
             {
-                refuse(
+                Err(Refusal::new(
                     "`{}(…)` of a column is not modelled. Use the column as it is, or keep the result in a column of its own.",
                     "模型不支持对列使用 `{}(…)`。请直接使用该列，或把结果单独存成一列。",
                     &[&Short(&name.to_uppercase()).to_string()],
                 )
+                .because(Cause::Unmodelled))
             }
             _ => unknown(&format!(
                 "{}({})",

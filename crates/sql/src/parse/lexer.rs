@@ -285,10 +285,15 @@ impl<'t> Lexer<'t> {
                     self.take_while(|it| is_in_word(it) || sigil == '@' && ".$".contains(it));
                 (Class::Variable, name.chars().map(plain).collect::<String>().to_lowercase())
             }
-            ('0'..='9', _) | ('.', '0'..='9') => (
-                Class::Number,
-                self.take_while(|it| is_in_word(it) || it == '.').chars().map(plain).collect(),
-            ),
+            ('.', '.') => (Class::Sign, self.take_while(|it| plain(it) == '.').to_owned()),
+            ('0'..='9', _) | ('.', '0'..='9') => {
+                // Two dots stand between the bounds of a `FOR`.
+                let start = self.rest;
+                let whole = self.take_while(|it| is_in_word(it) || it == '.');
+                let number;
+                (number, self.rest) = start.split_at(whole.find("..").unwrap_or(whole.len()));
+                (Class::Number, number.chars().map(plain).collect())
+            }
             (letter, _) if is_in_word(letter) => (Class::Word, self.word()),
             ('?', _) | ('$', '0'..='9') => {
                 self.next();

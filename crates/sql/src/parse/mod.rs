@@ -11,6 +11,7 @@ mod clauses;
 mod clock;
 mod collation;
 mod column;
+mod common_tables;
 mod compound;
 mod control;
 mod ddl;
@@ -22,6 +23,7 @@ mod expr;
 mod findings;
 mod formula;
 mod function;
+mod guarded;
 mod interval;
 mod kind;
 mod lexer;
@@ -88,7 +90,14 @@ struct Part<'l> {
 
 /// Reads a whole file for one engine.
 pub fn read(text: &str, engine: Engine) -> Result<Recipe, Refusal> {
-    let (text, lexemes, origins) = lexed(text, engine)?;
+    let (text, lexemes, origins) = lexed(text, engine).map_err(|refusal| {
+        // The other engine's quotes may not even split into lexemes here.
+        let other = if engine == Engine::MySql { Engine::Postgres } else { Engine::MySql };
+        match lexed(text, other).ok().and_then(|(_, own, _)| dialect::foreign(&own, engine)) {
+            Some(reason) if !refusal.is_for_other_engine => refusal.leaving_out(reason),
+            _ => refusal,
+        }
+    })?;
     let foreign = dialect::foreign(&lexemes, engine);
     match recipe(&text, &lexemes, &origins, engine) {
         Ok(recipe) => Ok(Recipe { foreign, ..recipe }),
@@ -233,7 +242,15 @@ fn lexed(text: &str, engine: Engine) -> Read<(String, Vec<Lexeme>, paste::Origin
     let (text, origins) = paste::cleaned(&dump::as_sql(text)?, engine)?;
     let mut lexemes = lexer::lexemes(&text, engine)?;
     origins.complete(&mut lexemes, engine)?;
-    Ok((text, mysql_forms::respelled(&lexemes, engine), origins))
+    Ok((text, respelled(&lexemes, engine), origins))
+}
+
+/// Writes an engine's own forms as the rest of the reader knows them.
+fn respelled(lexemes: &[Lexeme], engine: Engine) -> Vec<Lexeme> {
+    match engine {
+        Engine::Postgres => common_tables::inlined(&guarded::unwrapped(lexemes)),
+        Engine::MySql => mysql_forms::respelled(lexemes),
+    }
 }
 
 fn require_sections(parts: &[Part], calls_routine: bool) -> Read<()> {

@@ -3,10 +3,9 @@
 
 use super::ddl::{items, outside};
 use super::lexer::{self, Class, Lexeme, is_any, word};
-use super::tree::Engine;
 
 /// Rewrites each statement of such a form. Where the order of evaluation would matter it stays, and is refused.
-pub(super) fn respelled(lexemes: &[Lexeme], engine: Engine) -> Vec<Lexeme> {
+pub(super) fn respelled(lexemes: &[Lexeme]) -> Vec<Lexeme> {
     let is_end = |lexeme: &Lexeme| lexeme.is(";") || matches!(lexeme.class, Class::Directive(_));
     let mut all = Vec::new();
     for piece in lexemes.split_inclusive(is_end) {
@@ -15,7 +14,7 @@ pub(super) fn respelled(lexemes: &[Lexeme], engine: Engine) -> Vec<Lexeme> {
             is_any(&piece[nth], "SELECT UPDATE INSERT")
                 && (nth == 0 || is_any(&piece[nth - 1], "THEN ELSE BEGIN ROW"))
         };
-        let start = (0..end).find(is_start).filter(|_| engine == Engine::MySql);
+        let start = (0..end).find(is_start);
         let rewrite = |start: usize| {
             let statement = &piece[start..end];
             Some((

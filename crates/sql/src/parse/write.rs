@@ -60,7 +60,7 @@ impl Lower<'_> {
             columns,
             by_name: false,
             overwrite: false,
-            source: Some(source),
+            source,
             assignments,
             partitioned: None,
             after_columns,
@@ -104,11 +104,18 @@ impl Lower<'_> {
             }
             places.push(place);
         }
-        if places.is_empty() {
+        if places.is_empty() && source.is_some() {
             let earlier = widths.and_then(|widths| widths.get(table).copied());
             places.extend(0..earlier.unwrap_or(self.schema.tables[table].shown()));
         }
-        let source = self.source(table, &mut places, columns.is_empty(), source)?;
+        let source = match source {
+            Some(query) => self.source(table, &mut places, columns.is_empty(), query)?,
+            None if places.is_empty() => {
+                self.only_in(Engine::Postgres, "DEFAULT VALUES")?;
+                Source::Values(vec![Vec::new()])
+            }
+            None => return unmodelled(insert),
+        };
         self.check_missing(table, &places, &source)?;
 
         self.enter(table, table_alias.as_ref().map(|it| lowercase(&it.alias)), false)?;

@@ -201,6 +201,13 @@ impl Run<'_> {
             return Ok(None);
         };
         let mut new = self.checked(table, &new)?;
+        let keys = self.schema.tables.iter().flat_map(|child| &child.foreign_keys);
+        for (parent, column) in keys.map(|key| self.schema.referenced(key)) {
+            if parent == table && old[column] != new[column] {
+                let name = self.schema.name_of((parent, column));
+                return Err(Refusal::unmodelled(&format!("REFERENCES + UPDATE {name}")).into());
+            }
+        }
         // An upsert counts a changed row twice, so it tells the two apart for every client.
         let count_tells =
             !self.is_postgres() && (!self.server.counts_matched.0 || !proposed.is_empty());

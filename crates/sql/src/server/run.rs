@@ -12,7 +12,7 @@ use super::triggers::Queued;
 use super::unknown::Unknown;
 use super::{Abort, Server};
 use crate::Session;
-use crate::tree::{Action, Datum, Engine, Refusal, Schema, Sql};
+use crate::tree::{Action, Datum, Engine, Place, Refusal, Schema, Sql};
 
 /// The most scans and rows in one statement. Joins and correlated subqueries multiply them.
 const MAX_WORK: usize = 5_000;
@@ -106,8 +106,8 @@ pub(super) struct Run<'a> {
     work: usize,
     /// The number of rows that this attempt has updated to the values that they had.
     pub unchanged: usize,
-    /// The parent tables and keys that PostgreSQL looks for when the statement has written all rows.
-    pub parents: Vec<(usize, Datum)>,
+    /// The parents' columns and values that PostgreSQL looks for when the statement has written all rows.
+    pub parents: Vec<(Place, Datum)>,
     pub queued: Vec<Queued>,
 }
 

@@ -9,7 +9,7 @@ use super::rows::{Row, Rows};
 use super::run::{Attempt, Memo, Run, Stop};
 use super::transaction::Running;
 use super::{Server, Session};
-use crate::tree::{Datum, Event, Level, Refusal};
+use crate::tree::{Datum, Event, Level, Place, Refusal};
 
 /// A statement whose trigger is running.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -137,7 +137,7 @@ impl Run<'_> {
     }
 
     /// Checks foreign keys. Others may have committed a parent while a trigger ran.
-    fn check_parents(&mut self, table: usize, parents: &[(usize, Datum)]) -> Attempt<()> {
+    fn check_parents(&mut self, table: usize, parents: &[(Place, Datum)]) -> Attempt<()> {
         if !parents.is_empty() && !self.sql.command.triggers.is_empty() {
             self.renew_snapshot()?;
         }

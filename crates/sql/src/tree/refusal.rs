@@ -25,12 +25,14 @@ pub struct Refusal {
     pub left_out: Option<Box<Refusal>>,
 }
 
-/// The causes that the parser tells apart, since many lines can share them.
+/// The causes that the parser tells apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Cause {
     MissingTable,
     SchemaTooLarge,
     MixedTypes,
+    /// SQL that a server may well accept.
+    Unmodelled,
     Other,
 }
 
@@ -72,6 +74,7 @@ impl Refusal {
             "模型不支持 `{0}`。{2}",
             &[&Short(sql).to_string(), step.en, step.zh],
         )
+        .because(Cause::Unmodelled)
     }
 
     pub(crate) fn too_many_rows(table: &str) -> Refusal {

@@ -27,6 +27,11 @@ impl Schema {
         tables.flat_map(|(nth, table)| (0..table.shown()).map(move |column| (nth, column)))
     }
 
+    /// Returns the column that a foreign key refers to.
+    pub(crate) fn referenced(&self, key: &ForeignKey) -> Place {
+        (key.parent, self.tables[key.parent].indexes[key.index].columns[0])
+    }
+
     /// Names a column with its table, such as `accounts.balance`.
     pub(crate) fn name_of(&self, (table, column): Place) -> String {
         format!("{}.{}", self.tables[table].name, self.tables[table].columns[column].name)
@@ -154,11 +159,13 @@ impl Index {
     }
 }
 
-/// A column that refers to the primary key of the table `parent`.
+/// A column that refers to a unique column of the table `parent`.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ForeignKey {
     pub column: usize,
     pub parent: usize,
+    /// The parent's index of that column.
+    pub index: usize,
     /// Whether PostgreSQL looks for the parent, and locks it, only at `COMMIT`.
     pub is_deferred: bool,
 }

@@ -295,6 +295,8 @@ pub struct Command {
     pub sets_user_variables: bool,
     /// Whether these are set by `@name := …` instead, where each row replaces the values of the one before.
     pub keeps_last_row: bool,
+    /// Whether its variables take one row after another.
+    pub is_cursor: bool,
     /// The statement's place in its transaction. A line can have several statements.
     pub step: Option<usize>,
     /// Whether these are rows of a dump, which may come before their parents.
@@ -320,6 +322,7 @@ impl Command {
             is_counted: false,
             sets_user_variables: false,
             keeps_last_row: false,
+            is_cursor: false,
             step: None,
             is_restored: false,
             caught: Vec::new(),

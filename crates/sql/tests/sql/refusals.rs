@@ -145,7 +145,7 @@ fn definitions_that_are_not_modelled() {
         ("CREATE TABLE x (v INT) PARTITION BY v", "PARTITION BY"),
         ("CREATE TABLE x (v INT, w INT GENERATED ALWAYS AS (v + 1) STORED)", "GENERATED"),
         ("CREATE TABLE x (v INT, UNIQUE (v) DEFERRABLE)", "DEFERRABLE"),
-        ("CREATE TABLE x (v INT, FOREIGN KEY (v) REFERENCES t (v))", "primary key of one column"),
+        ("CREATE TABLE x (v INT, FOREIGN KEY (v) REFERENCES t (v))", "unique key of one column"),
         ("CREATE TABLE t (v INT)", "twice"),
         ("CREATE UNIQUE INDEX i ON t (abs(v))", "plain UNIQUE|column of its own"),
         ("CREATE TRIGGER x BEFORE UPDATE ON t", "CREATE TRIGGER"),

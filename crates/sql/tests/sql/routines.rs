@@ -80,8 +80,9 @@ fn a_procedure_may_have_a_delimiter_and_an_out_argument() {
 #[test]
 fn the_rest_is_refused_by_name_and_line() {
     for (statement, named) in [
-        ("WHILE TRUE LOOP NULL; END LOOP;", "WHILE"),
-        ("DECLARE c CURSOR FOR SELECT 1; BEGIN END;", "CURSOR"),
+        ("FOREACH p_amount IN ARRAY '{1}' LOOP NULL; END LOOP;", "FOREACH"),
+        ("EXIT;", "fits no loop"),
+        ("DECLARE c CURSOR FOR SELECT 1 FROM payouts FOR UPDATE; BEGIN OPEN c; END;", "CURSOR"),
         ("EXECUTE 'DELETE FROM accounts';", "EXECUTE"),
         ("RETURN charge(p_amount);", "charge"),
         ("CALL withdraw(2, 1);", "Use CALL for a procedure"),
@@ -97,6 +98,45 @@ fn the_rest_is_refused_by_name_and_line() {
     }
     let said = |text: &str, engine| read(text, engine).unwrap_err().say(Lang::En);
     assert!(said(WITHDRAW, Engine::MySql).contains("written for PostgreSQL"));
+}
+
+#[test]
+fn a_run_that_reaches_what_is_not_modelled_gets_no_verdict() {
+    for (statements, named) in [
+        (
+            "IF p_amount > 75 THEN UPDATE payouts SET state = pg_sleep_for(1) || state; END IF;",
+            "PG_SLEEP_FOR",
+        ),
+        ("FOR i IN 1..p_amount LOOP NULL; END LOOP;", "more than 10 turns"),
+        (
+            "LOOP EXIT WHEN EXISTS (SELECT 1 FROM accounts WHERE id = 9); END LOOP;",
+            "give it a limit",
+        ),
+    ] {
+        let text = WITHDRAW.replace("RETURN TRUE;", &format!("{statements} RETURN TRUE;"));
+        let recipe = read(&text, Engine::Postgres).expect(statements);
+        let refusal = verdict(&recipe, Level::ReadCommitted, 999).unwrap_err();
+        assert!(refusal.line == 12 && refusal.say(Lang::En).contains(named), "{refusal:?}");
+    }
+}
+
+#[test]
+fn a_loop_takes_ten_rows_and_no_more() {
+    let total = |rows: usize| {
+        let values: Vec<String> = (1..=rows).map(|id| format!("({id})")).collect();
+        let text = format!(
+            "CREATE TABLE t (id INT PRIMARY KEY); INSERT INTO t VALUES {};
+            CREATE FUNCTION f() RETURNS void LANGUAGE plpgsql AS $$ DECLARE n INT; total INT := 100; BEGIN
+              FOR n IN SELECT id FROM t LOOP total := total + n; END LOOP; INSERT INTO t VALUES (total); END $$;
+            -- run: f()
+            -- never: summed
+            SELECT * FROM t WHERE id = 155",
+            values.join(", ")
+        );
+        verdict(&read(&text, Engine::Postgres).unwrap(), Level::ReadCommitted, 999)
+    };
+    assert_eq!(total(10).unwrap(), "summed");
+    assert!(total(11).unwrap_err().say(Lang::En).contains("more than 10 rows"));
 }
 
 #[test]

@@ -73,6 +73,7 @@ fn code_is_refused_only_if_it_may_reach_a_table_in_use() {
     const TRIGGER: &str = "CREATE TABLE x (n INT); CREATE FUNCTION f() RETURNS trigger AS $$ BEGIN DELETE FROM t; END $$; \
         CREATE TRIGGER wipe AFTER INSERT ON x EXECUTE FUNCTION f()";
     const SECURE: &str = "ALTER TABLE t ENABLE ROW LEVEL SECURITY";
+    const UNLESS: &str = "IF NOT EXISTS (SELECT 1 FROM pg_class WHERE relname =";
     const PAY: &str =
         "CREATE PROCEDURE p() LANGUAGE plpgsql AS $$ BEGIN UPDATE t SET v = v + 1; END $$";
     check(
@@ -92,6 +93,11 @@ fn code_is_refused_only_if_it_may_reach_a_table_in_use() {
         CREATE RULE keep AS ON DELETE TO t DO INSTEAD NOTHING | SELECT 1 | 2: `CREATE RULE keep`
         DO $$ BEGIN CREATE ROLE app; END $$ | SELECT 1 | safe
         DO $$ BEGIN UPDATE t SET v = 1; END $$ | SELECT 1 | 2: `DO` may affect `t`
+        DO $$ BEGIN CREATE UNIQUE INDEX one ON t (v); EXCEPTION WHEN duplicate_table THEN NULL; END $$ | INSERT INTO t VALUES (7, 5) ON CONFLICT (v) DO NOTHING | safe
+        DO $$ BEGIN {UNLESS} 'one') THEN CREATE UNIQUE INDEX one ON t (v); END IF; END $$ | INSERT INTO t VALUES (7, 5) ON CONFLICT (v) DO NOTHING | safe
+        DO $$ BEGIN {UNLESS} 'two') THEN CREATE UNIQUE INDEX one ON t (v); END IF; END $$ | SELECT 1 | 2: `DO` may affect `t`
+        CREATE INDEX one ON t (v); DO $$ BEGIN {UNLESS} 'one') THEN CREATE UNIQUE INDEX one ON t (v); END IF; END $$ | SELECT 1 | 2: `DO` may affect `t`
+        DO $$ BEGIN {UNLESS} 'w') THEN ALTER TABLE t ADD COLUMN w INT; UPDATE t SET w = 1; END IF; END $$ | SELECT 1 | 2: `DO` may affect `t`
         DO $$ BEGIN EXECUTE made_up; END $$ | SELECT 1 | 2: `DO` may affect `t`
         CREATE VIEW w AS SELECT * FROM t | SELECT * FROM w | 2: `CREATE VIEW w`
         CREATE TABLE x () INHERITS (t) | SELECT 1 | 2: `INHERITS (t)`

@@ -316,3 +316,64 @@ CREATE PROCEDURE f(amount INT) BEGIN
   UPDATE e SET v := @next := v + amount + 1, id = (SELECT @id := id) WHERE id = 2;
   INSERT INTO seen VALUES (@was), (@next), (@id);
 END
+
+-- case: a cursor reads and locks at its OPEN, and a miss changes no variable → 3 180 280 380
+CREATE PROCEDURE f(amount INT)
+BEGIN
+  DECLARE done, passed, who, got INT DEFAULT 0;
+  DECLARE items CURSOR FOR SELECT id, v FROM t WHERE id >= 1 ORDER BY id FOR UPDATE;
+  DECLARE CONTINUE HANDLER FOR NOT FOUND SET done = 1;
+  START TRANSACTION;
+  OPEN items;
+  each_item: LOOP
+    FETCH items INTO who, got;
+    IF done THEN LEAVE each_item; END IF;
+    SELECT id INTO passed FROM gate WHERE id = 1 FOR UPDATE;
+    UPDATE t SET v = v + 1000 WHERE id = 3;
+    INSERT INTO seen VALUES (got + amount);
+  END LOOP each_item;
+  CLOSE items;
+  INSERT INTO seen VALUES (who);
+  COMMIT;
+END
+
+-- case: a plain cursor takes no locks, and a miss without a handler is an error → 100 200 300
+CREATE PROCEDURE f(amount INT)
+BEGIN
+  DECLARE passed, got INT;
+  DECLARE items CURSOR FOR SELECT v FROM t ORDER BY id;
+  OPEN items;
+  SELECT id INTO passed FROM gate WHERE id = 1 FOR UPDATE;
+  WHILE TRUE DO
+    FETCH NEXT FROM items INTO got;
+    INSERT INTO seen VALUES (got);
+  END WHILE;
+  INSERT INTO seen VALUES (1);
+END
+
+-- case: ITERATE passes the test of a REPEAT → 1 3 81 82
+CREATE PROCEDURE f(amount INT)
+BEGIN
+  DECLARE i INT DEFAULT 0;
+  odd: REPEAT
+    SET i = i + 1;
+    IF i = 2 THEN ITERATE odd; END IF;
+    INSERT INTO seen VALUES (i);
+  UNTIL i >= 2 END REPEAT odd;
+  WHILE amount < 82 DO SET amount = amount + 1; INSERT INTO seen VALUES (amount); END WHILE;
+END
+
+-- case: a foreign key to a unique column leaves the parent's row unlocked → 2 9
+CREATE UNIQUE INDEX by_v ON e (v);
+CREATE TABLE child (id INT PRIMARY KEY, v INT, FOREIGN KEY (v) REFERENCES e (v));
+CREATE PROCEDURE f(amount INT)
+BEGIN
+  DECLARE passed INT;
+  DECLARE CONTINUE HANDLER FOR 1452 INSERT INTO seen VALUES (9);
+  START TRANSACTION;
+  INSERT INTO child VALUES (1, 10), (2, 20);
+  SELECT id INTO passed FROM gate WHERE id = 1 FOR UPDATE;
+  INSERT INTO child VALUES (3, 1);
+  INSERT INTO seen SELECT COUNT(*) FROM child;
+  COMMIT;
+END

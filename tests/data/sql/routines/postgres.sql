@@ -329,3 +329,109 @@ BEGIN
   IF NOT FOUND AND amount IS NULL THEN INSERT INTO seen VALUES (2); END IF;
   RETURN report;
 END $$ LANGUAGE plpgsql
+
+-- case: a FOR locks all its rows before the first turn, and keeps the last → 1 3 180 280 380
+CREATE FUNCTION f(amount INT) RETURNS VOID AS $$
+DECLARE item RECORD;
+BEGIN
+  FOR item IN SELECT * FROM t ORDER BY id FOR UPDATE LOOP
+    PERFORM 1 FROM gate FOR UPDATE;
+    UPDATE t SET v = v + 1000 WHERE id > item.id;
+    INSERT INTO seen VALUES (item.v + amount);
+  END LOOP;
+  IF FOUND THEN INSERT INTO seen VALUES (item.id); END IF;
+  FOR item IN (SELECT * FROM t WHERE id > 3) LOOP RETURN; END LOOP;
+  IF NOT FOUND AND item.id IS NULL THEN INSERT INTO seen VALUES (1); END IF;
+END $$ LANGUAGE plpgsql
+
+-- case: loops count, skip and leave → 7 11 13 21 23 52 53 84
+CREATE FUNCTION f(amount INT) RETURNS VOID AS $$
+DECLARE i INT := 7; most INT := 3;
+BEGIN
+  <<tens>> FOR i IN 1..most LOOP
+    most := 1;
+    FOR j IN REVERSE 3 .. 1 LOOP
+      CONTINUE WHEN j = 2;
+      PERFORM 1 FROM t WHERE id = 9;
+      EXIT tens WHEN i = 3;
+      INSERT INTO seen VALUES (10 * i + j);
+    END LOOP;
+    i := 9;
+  END LOOP tens;
+  IF FOUND THEN INSERT INTO seen VALUES (i); END IF;
+  WHILE most < 3 LOOP most := most + 1; INSERT INTO seen VALUES (50 + most); END LOOP;
+  LOOP amount := amount + 1; EXIT WHEN amount % 4 = 0; END LOOP;
+  INSERT INTO seen VALUES (amount);
+END $$ LANGUAGE plpgsql
+
+-- case: a loop tries again after an error → 3
+CREATE FUNCTION f(amount INT) RETURNS VOID AS $$
+DECLARE key INT := 1;
+BEGIN
+  LOOP
+    BEGIN
+      INSERT INTO e VALUES (key, amount);
+      EXIT;
+    EXCEPTION WHEN unique_violation THEN key := key + 1;
+    END;
+  END LOOP;
+  INSERT INTO seen VALUES (key);
+END $$ LANGUAGE plpgsql
+
+-- case: a cursor keeps the snapshot of its OPEN → 2 11 21 200 300
+CREATE PROCEDURE f(amount INT) AS $$
+DECLARE rich CURSOR FOR SELECT v FROM t WHERE v > amount ORDER BY id; entries CURSOR FOR SELECT v FROM e; got INT;
+BEGIN
+  amount := 150;
+  OPEN rich;
+  PERFORM 1 FROM gate FOR UPDATE;
+  UPDATE t SET v = 0 WHERE id = 2;
+  LOOP
+    FETCH rich INTO got;
+    EXIT WHEN NOT FOUND;
+    INSERT INTO seen VALUES (got);
+  END LOOP;
+  CLOSE rich;
+  IF got IS NULL THEN INSERT INTO seen VALUES (2); END IF;
+  FOR entry IN entries LOOP INSERT INTO seen VALUES (entry.v + 1); END LOOP;
+END $$ LANGUAGE plpgsql
+
+-- case: a WITH that only finds the rows of a write → 1 282
+CREATE FUNCTION f(amount INT) RETURNS VOID AS $$
+DECLARE got INT; item RECORD;
+BEGIN
+  WITH next AS (SELECT id FROM t WHERE id = 2 FOR UPDATE SKIP LOCKED)
+  UPDATE t SET v = v + amount FROM next WHERE t.id = next.id RETURNING t.v + t.id INTO got;
+  INSERT INTO seen VALUES (got);
+  FOR item IN
+    WITH old AS (SELECT e.id FROM e ORDER BY id FOR UPDATE SKIP LOCKED LIMIT 1),
+      gone AS (DELETE FROM e WHERE id IN (SELECT id FROM old) RETURNING id)
+    SELECT * FROM gone
+  LOOP
+    INSERT INTO seen VALUES (item.id);
+  END LOOP;
+  PERFORM 1 FROM gate FOR UPDATE;
+END $$ LANGUAGE plpgsql
+
+-- case: a foreign key to a unique column locks the parent's key → 3 9
+CREATE UNIQUE INDEX by_v ON e (v);
+CREATE TABLE child (id SERIAL PRIMARY KEY, v INT DEFAULT 10 REFERENCES e (v));
+CREATE FUNCTION f(amount INT) RETURNS VOID AS $$
+BEGIN
+  INSERT INTO child DEFAULT VALUES;
+  INSERT INTO child (v) VALUES (20);
+  PERFORM 1 FROM gate FOR UPDATE;
+  INSERT INTO seen SELECT SUM(id) FROM child;
+  BEGIN INSERT INTO child (v) VALUES (1); EXCEPTION WHEN foreign_key_violation THEN INSERT INTO seen VALUES (9); END;
+END $$ LANGUAGE plpgsql
+
+-- case: a branch that no run takes need not be modelled → 80
+CREATE FUNCTION f(amount INT) RETURNS VOID AS $$
+BEGIN
+  IF amount > 100 THEN
+    UPDATE t SET v = e.v FROM e WHERE e.id = t.id;
+    INSERT INTO seen VALUES (pg_backend_pid());
+  ELSE
+    INSERT INTO seen VALUES (amount);
+  END IF;
+END $$ LANGUAGE plpgsql

@@ -399,17 +399,24 @@ impl Definitions {
         let kind = |table: usize, column: usize| {
             Kind::of(&self.schema.tables[table].columns[column].of_type, self.schema.engine)
         };
-        let is_key = |key: usize, name: &ast::Ident| {
-            lowercase(name) == self.schema.tables[parent].columns[key].name
-        };
-        match *self.schema.tables[parent].key() {
-            [key] if referred_columns.iter().all(|name| is_key(key, name)) => {
-                kind(table, column).with(kind(parent, key))?;
-                Ok(ForeignKey { column, parent, is_deferred })
+        let (columns, indexes) =
+            (&self.schema.tables[parent].columns, &self.schema.tables[parent].indexes);
+        let is_meant =
+            |(nth, index): &(usize, &Index)| match (&index.columns[..], &referred_columns[..]) {
+                ([_], []) => *nth == 0,
+                ([key], [name]) => {
+                    index.is_unique && index.is_plain() && lowercase(name) == columns[*key].name
+                }
+                _ => false,
+            };
+        match indexes.iter().enumerate().find(is_meant) {
+            Some((index, key)) => {
+                kind(table, column).with(kind(parent, key.columns[0]))?;
+                Ok(ForeignKey { column, parent, index, is_deferred })
             }
             _ => refuse(
-                "A foreign key is modelled only if it refers to a primary key of one column. Remove this one if it has no part in the race.",
-                "模型只支持引用单列主键的外键。如果这个外键与竞态无关，请删掉它。",
+                "A foreign key is modelled only if it refers to a primary or unique key of one column. Remove this one if it has no part in the race.",
+                "模型只支持引用单列主键或唯一键的外键。如果这个外键与竞态无关，请删掉它。",
                 &[],
             ),
         }

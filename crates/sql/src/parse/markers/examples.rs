@@ -66,12 +66,12 @@ fn parent_key(
 ) -> Option<Place> {
     let tables = &recipe.schema.tables;
     let table = &tables[table];
-    let enforced = table.foreign_keys.iter().find(|key| key.column == column);
-    let parent = enforced.map(|key| key.parent).or_else(|| {
-        let name = &table.columns[column].name;
-        let key = ignored.iter().find(|key| key.table == table.name && key.column == *name)?;
-        tables.iter().position(|parent| parent.name == key.parent)
-    })?;
+    if let Some(enforced) = table.foreign_keys.iter().find(|key| key.column == column) {
+        return Some(recipe.schema.referenced(enforced));
+    }
+    let name = &table.columns[column].name;
+    let key = ignored.iter().find(|key| key.table == table.name && key.column == *name)?;
+    let parent = tables.iter().position(|parent| parent.name == key.parent)?;
     Some((parent, *tables[parent].key().first()?))
 }
 

@@ -13,7 +13,7 @@ use faultline_kernel::text::{Lang, Text};
 
 use super::lexer::{self, Class, Lexeme, Section, is_any};
 use super::tree::{Engine, MAX_SQL_BYTES, Recipe};
-use super::{Findings, ddl, dump, mysql_forms, paste, read, routine};
+use super::{Findings, ddl, dump, paste, read, routine};
 use examples::Argument;
 
 type Statement<'l> = &'l [Lexeme];
@@ -75,7 +75,7 @@ fn mark(paste: &str, engine: Engine, lang: Lang) -> Option<Marked> {
     for _ in 0..MOST_BREAKS {
         let (plain, origins) =
             paste::cleaned(&dump::as_sql(&draft.lines.join("\n")).ok()?, engine).ok()?;
-        let lexemes = mysql_forms::respelled(&lexer::lexemes(&plain, engine).ok()?, engine);
+        let lexemes = super::respelled(&lexer::lexemes(&plain, engine).ok()?, engine);
         let never = lexemes.iter().position(|lexeme| matches!(lexeme.class, Class::Directive(_)));
         let (lexemes, rules) = lexemes.split_at(never.unwrap_or(lexemes.len()));
         let statements = lexer::statements(lexemes);

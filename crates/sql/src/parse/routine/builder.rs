@@ -4,21 +4,24 @@ use super::super::findings::Findings;
 use super::super::kind::{Kind, Typed};
 use super::super::lexer::{Lexeme, ROW_COUNT_NAME, spelled};
 use super::super::lower::Names;
-use super::super::tree::{Datum, Engine, Expr, Program, ROW_COUNT, Schema, Step, Type};
+use super::super::tree::{
+    Cause, Datum, Engine, Expr, Program, ROW_COUNT, Refusal, Schema, Step, Type,
+};
 use super::super::uncomputed::TypeFamily;
 use super::calls::{HAS_ROW, returned};
 use super::condition::NO_RETURN;
+use super::cursors::Opened;
 use super::handlers::Frame;
 use super::header::{Header, Language, Parameter};
 use super::nesting::Context;
 use super::phrase::{Phrase, begins, mentions, name_of};
-use super::syntax::{Body, Statement, flattened};
+use super::syntax::{Body, Query, Statement, flattened};
 use super::triggers::TriggerRow;
 use super::unread::Needed;
 use super::variables::{Record, Variable};
 use super::{Read, Routines, refuse};
 
-/// The most steps of a call. A `CONTINUE` handler is copied to each statement, and a routine to each use.
+/// The most steps of a call. A `CONTINUE` handler is copied to each statement, a routine to each use, and a loop to each turn.
 const MAX_STEPS: usize = 4000;
 
 /// The variable for the value of a function that another calls.
@@ -36,6 +39,7 @@ pub(in crate::parse) struct Builder<'b> {
     pub(in crate::parse) names: Names,
     pub(super) variables: Vec<Variable>,
     pub(super) records: Vec<Record>,
+    pub(super) cursors: Vec<Opened>,
     /// `None` unless the routine runs as a trigger.
     pub(super) row: Option<TriggerRow>,
     /// The blocks around the statement at hand, from the outermost.
@@ -110,6 +114,7 @@ impl<'b> Builder<'b> {
             names: Names::default(),
             variables: Vec::new(),
             records: Vec::new(),
+            cursors: Vec::new(),
             row: None,
             frames: Vec::new(),
             skips: Vec::new(),
@@ -187,6 +192,13 @@ impl<'b> Builder<'b> {
         }
     }
 
+    /// Refuses a run in which `condition` holds at this step.
+    pub(super) fn refuse_if(&mut self, condition: Expr, refusal: Refusal) {
+        let miss = self.unless(condition);
+        self.push(Step::Refuse(refusal));
+        self.land(&[miss]);
+    }
+
     /// Computes the argument of a `-- run:` line, if the routine needs it.
     fn constant(&mut self, parameter: &Parameter, value: Phrase) -> Read<Option<Typed>> {
         if !parameter.is_input {
@@ -256,7 +268,9 @@ impl<'b> Builder<'b> {
             Statement::Sql(query) if begins(&query.sql, "CALL") => {
                 query.sql.iter().any(|word| name_of(word).as_ref() == Some(name))
             }
-            Statement::Sql(query) => query.into.contains(name),
+            Statement::Sql(Query { into, .. }) | Statement::Fetch(_, into, _) => {
+                into.contains(name)
+            }
             _ => false,
         });
         // `LIMIT` and timeouts need a number that is known now.
@@ -320,8 +334,10 @@ impl<'b> Builder<'b> {
             if self.findings.take(lowered, self.line).is_none() {
                 let is_new = |name: &String| self.slot(name).is_none();
                 self.is_lost |= match statement {
-                    Statement::Declare(..) => true,
-                    Statement::Sql(query) => query.into.iter().any(is_new),
+                    Statement::Declare(..) | Statement::Open(_) => true,
+                    Statement::Sql(Query { into, .. }) | Statement::Fetch(_, into, _) => {
+                        into.iter().any(is_new)
+                    }
                     _ => false,
                 };
             }
@@ -341,7 +357,18 @@ impl<'b> Builder<'b> {
         }
         match statement {
             Statement::Declare(name, of_type) => self.declare(name, of_type),
+            // A loop sets it, whether or not anything reads it.
+            Statement::Assign(name, _) if name == "found" && self.slot(name).is_none() => Ok(()),
             Statement::Assign(name, value) => self.set(name, value),
+            Statement::Repeat(turn) => {
+                self.repeat(turn);
+                Ok(())
+            }
+            Statement::Open(cursor) => self.open(cursor),
+            Statement::Fetch(cursor, into, label) => {
+                self.fetch_row(*cursor, into, label.as_deref())
+            }
+            Statement::Close(cursor) => self.close(*cursor),
             Statement::Sql(query) => self.query(query),
             Statement::Return(value) if value.is_empty() && self.header.needs_return() => refuse(
                 "This RETURN needs a value, as the function returns `{}`.",
@@ -362,7 +389,7 @@ impl<'b> Builder<'b> {
             }
             Statement::If(branches, otherwise, operand) => {
                 // Each test begins with the operand in brackets, whose functions run only once.
-                let result = self.with_results(operand, true)?;
+                let (result, mut is_sure) = (self.with_results(operand, true)?, true);
                 for (test, body) in branches {
                     let test = &match operand.len() {
                         0 => test.clone(),
@@ -371,7 +398,11 @@ impl<'b> Builder<'b> {
                     self.line = test.first().map_or(self.line, |first| first.line);
                     match self.decided(test) {
                         Some(true) => {
-                            self.body(body);
+                            if is_sure {
+                                self.body(body)
+                            } else {
+                                self.branch(body)
+                            }
                             return Ok(());
                         }
                         Some(false) => continue,
@@ -379,13 +410,38 @@ impl<'b> Builder<'b> {
                     }
                     let misses = self.test(test);
                     let misses = self.findings.take(misses, self.line).unwrap_or_default();
-                    self.body(body);
+                    self.branch(body);
                     self.skip();
                     self.land(&misses);
+                    is_sure = false;
                 }
-                self.body(otherwise);
+                if is_sure {
+                    self.body(otherwise)
+                } else {
+                    self.branch(otherwise)
+                }
                 Ok(())
             }
+        }
+    }
+
+    /// Lowers a branch. What is not modelled in it is refused only if a run takes it.
+    fn branch(&mut self, body: &'b Body) {
+        let (start, known) = (self.steps.len(), self.findings.refusals.len());
+        let (context, depth) = (self.context.clone(), self.frames.len());
+        self.body(body);
+        // In a function or a trigger of MySQL, even a statement that does not run decides how the others lock.
+        let may_wait = !self.is_lost && (self.is_postgres() || !context.is_in_statement);
+        if let own @ [first, ..] = &self.findings.refusals[known..]
+            && may_wait
+            && own.iter().all(|refusal| refusal.cause == Cause::Unmodelled)
+            && flattened(body).into_iter().all(|statement| self.is_well_formed(statement))
+        {
+            let refusal = (first.line, Step::Refuse(first.clone()));
+            self.steps.splice(start..self.steps.len().min(start + 1), [refusal]);
+            self.findings.refusals.truncate(known);
+            self.frames.truncate(depth);
+            self.context = context;
         }
     }
 

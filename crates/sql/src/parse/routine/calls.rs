@@ -198,19 +198,15 @@ impl<'b> Builder<'b> {
     /// Lowers a query whose rows the function returns, and keeps the one row that its caller can take.
     pub(super) fn keep_returned(&mut self, query: &Query) -> Read<()> {
         let (has_row, rows) = (self.implicit(HAS_ROW), Expr::Variable(ROW_COUNT));
-        let refuse_if = |builder: &mut Self, condition| {
-            let miss = builder.unless(condition);
-            builder.push(Step::Refuse(Refusal::unmodelled("RETURN QUERY … 2 ROWS + INTO")));
-            builder.land(&[miss]);
-        };
-        refuse_if(self, Expr::Variable(has_row));
+        let second_row = Refusal::unmodelled("RETURN QUERY … 2 ROWS + INTO");
+        self.refuse_if(Expr::Variable(has_row), second_row.clone());
         self.query(&Query {
             into: self.header.outputs().map(returned).collect(),
             ..query.clone()
         })?;
         let more_than =
             |least| Expr::Apply(Op::Gt, vec![rows.clone(), Expr::Value(Datum::whole(least))]);
-        refuse_if(self, more_than(1));
+        self.refuse_if(more_than(1), second_row);
         self.assign(has_row, (more_than(0), Kind::Bool))
     }
 
@@ -378,9 +374,8 @@ impl<'b> Builder<'b> {
             });
         }
         for (value, _) in arguments.iter().flatten().filter(|_| header.is_strict) {
-            let given = self.unless(Expr::Apply(Op::IsNull, vec![value.clone()]));
-            self.push(Step::Refuse(Refusal::unmodelled("STRICT + NULL")));
-            self.land(&[given]);
+            let is_null = Expr::Apply(Op::IsNull, vec![value.clone()]);
+            self.refuse_if(is_null, Refusal::unmodelled("STRICT + NULL"));
         }
         Ok(arguments)
     }
@@ -391,8 +386,7 @@ impl<'b> Builder<'b> {
             return self.computed(value);
         }
         let (value, kind): (Expr, Kind) = self.value(value, None)?;
-        let slot = self.add("", None);
-        self.variables[slot].name = "(argument)".to_owned();
+        let slot = self.hidden("(argument)".to_owned());
         self.assign(slot, (value, kind))?;
         Ok((Expr::Variable(slot), kind))
     }

@@ -6,7 +6,7 @@ use super::condition::{Condition, NOT_FOUND};
 use super::phrase::{Phrase, begins, mentions};
 use super::syntax::{Block, Body, Handler, Statement, flattened};
 use super::unread;
-use super::{Read, refuse, unmodelled};
+use super::{Read, unmodelled};
 
 /// A block whose end has not come yet.
 pub(super) struct Frame<'b> {
@@ -49,6 +49,7 @@ impl Handler {
                 is_idle(value)
             }
             Statement::If(branches, ..) => branches.iter().all(|(test, _)| is_idle(test)),
+            Statement::Repeat(_) | Statement::Open(_) => false,
             _ => true,
         };
         !self.continues && flattened(&self.body).into_iter().all(gives_up)
@@ -58,6 +59,8 @@ impl Handler {
 impl<'b> Builder<'b> {
     pub(super) fn block(&mut self, block: &'b Block) -> Read<()> {
         let (line, depth) = (self.line, self.frames.len());
+        let outer = block.counter.as_ref().and_then(|name| self.slot(name));
+        let hidden = outer.map(|slot| (slot, std::mem::take(&mut self.names.variables[slot].0)));
         self.body(&block.declarations);
         let mut handlers: Vec<_> = block.handlers.iter().collect();
         let mut for_errors = block.handlers.iter().filter(|handler| handler.takes_errors());
@@ -102,6 +105,9 @@ impl<'b> Builder<'b> {
                 self.forget(name);
             }
         }
+        if let Some((slot, name)) = hidden {
+            self.names.variables[slot].0 = name;
+        }
         Ok(())
     }
 
@@ -140,11 +146,8 @@ impl<'b> Builder<'b> {
             .iter_mut()
             .rfind(|frame| !frame.is_callers && frame.block.label.as_deref() == Some(label))
         else {
-            return refuse(
-                "No block around this line has the label `{}`. Name one that does.",
-                "这一行不在标签为 `{}` 的块里。请改用外层块的标签。",
-                &[label],
-            );
+            // The reader has seen the label, so it lies outside the handler that is being lowered.
+            return unmodelled("CONTINUE HANDLER … LEAVE");
         };
         frame.exits.push(jump);
         Ok(())

@@ -1,5 +1,6 @@
 //! The header of a routine: its parameters and options, and the arguments that a call gives it.
 
+use super::super::common_tables::inlined;
 use super::super::lexer::{Class, Lexeme, after, spelled};
 use super::super::lower::Clash;
 use super::super::tree::{Engine, Refusal};
@@ -321,7 +322,7 @@ impl<'l> Header<'l> {
         {
             // The lexer would take this line for a comment.
             let text = body.text.replacen("#variable_conflict", "variable_conflict", 1);
-            (self.body, *rest) = (lexed(&text, body.line, Engine::Postgres)?, later);
+            (self.body, *rest) = (inlined(&lexed(&text, body.line, Engine::Postgres)?), later);
             if self.language == Language::MySql {
                 self.language = Language::Sql;
             }

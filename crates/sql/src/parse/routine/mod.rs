@@ -2,13 +2,15 @@
 //!
 //! A routine becomes the same steps as a `-- transaction:`, with the `BEGIN`, `SAVEPOINT` and `COMMIT` that its server
 //! implies. `header` and `syntax` read it, and `reach` finds those that can run. `builder` lowers it, with `variables`,
-//! `value`, `sql` and `handlers`. `calls` and `triggers` lay out one inside another, with `nesting`.
+//! `value`, `sql`, `handlers`, `loops` and `cursors`. `calls` and `triggers` lay out one inside another, with `nesting`.
 
 mod builder;
 mod calls;
 mod condition;
+mod cursors;
 mod handlers;
 mod header;
+mod loops;
 mod nesting;
 mod phrase;
 mod reach;
@@ -29,7 +31,8 @@ use super::uncomputed::SetupNames;
 use super::{Part, Read, compound, listing, program, refuse, unmodelled};
 pub(super) use builder::Builder;
 use header::{Header, Language, routine_name, title};
-use phrase::{Phrase, begins, eat, is_any, lexed, name_of, unexpected, until};
+use phrase::{Phrase, begins, eat, is_any, name_of, unexpected, until};
+pub(super) use phrase::{lexed, written};
 pub(super) use value::query_for;
 
 /// Returns the name of the routine that a statement creates, and the statement from its kind on.
@@ -202,7 +205,9 @@ impl<'l> Routines<'l> {
         let written =
             self.called.iter().chain(self.inner()).flat_map(|Routine { header, .. }| {
                 let types = header.parameters.iter().map(|parameter| parameter.of_type);
-                types.filter(|of_type| !of_type.is_empty()).chain(lexer::statements(&header.body))
+                let statements = lexer::statements(&header.body).into_iter();
+                let parts = statements.flat_map(|it| it.split(|word| word.is("LOOP")));
+                types.chain(parts).filter(|part| !part.is_empty())
             });
         let conditions = self.triggers.iter().map(|(trigger, _)| trigger.condition());
         written
@@ -316,6 +321,8 @@ impl<'l> Routines<'l> {
         for command in std::mem::take(&mut recipe.setup) {
             let (mut builder, line) = (Builder::for_client(&recipe.schema, self), command.line);
             (builder.line, builder.context.setup_line) = (line, Some(line));
+            // Nobody is signed in while the setup runs.
+            builder.context.user = written("NULL", &[], line).pop();
             if builder.due(&command.action).is_empty() {
                 recipe.setup.push(command);
             } else if let Some(command) = command.into_inner()

@@ -21,6 +21,7 @@ pub(super) struct Context {
     pub is_in_statement: bool,
     /// Whether the statement at hand has had its [`Step::Enter`].
     pub has_entered: bool,
+    pub is_in_loop: bool,
     /// The tables of the statements whose triggers are running.
     pub busy: Vec<usize>,
     pub runs_as_owner: bool,

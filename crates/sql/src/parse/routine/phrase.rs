@@ -77,7 +77,7 @@ pub(super) fn path(rest: &mut Phrase) -> Read<String> {
 }
 
 /// Splits text that begins on `line` of the file.
-pub(super) fn lexed(text: &str, line: u32, engine: Engine) -> Read<Vec<Lexeme>> {
+pub(in crate::parse) fn lexed(text: &str, line: u32, engine: Engine) -> Read<Vec<Lexeme>> {
     let above = line.saturating_sub(1);
     let mut lexemes = lexer::lexemes(text, engine).map_err(|mut refusal| {
         refusal.line += above;
@@ -89,7 +89,7 @@ pub(super) fn lexed(text: &str, line: u32, engine: Engine) -> Read<Vec<Lexeme>> 
 }
 
 /// Puts `parts` in the places of `{}` in SQL that a routine implies.
-pub(super) fn written(template: &str, parts: &[Phrase], line: u32) -> Vec<Lexeme> {
+pub(in crate::parse) fn written(template: &str, parts: &[Phrase], line: u32) -> Vec<Lexeme> {
     let mut lexemes = Vec::new();
     for (nth, piece) in template.split("{}").enumerate() {
         lexemes.extend(lexed(piece, line, Engine::Postgres).unwrap_or_default());

@@ -15,7 +15,7 @@ use super::syntax::Query;
 use super::variables::COUNT;
 use super::{Read, refuse, unmodelled};
 
-fn number(value: i128) -> Expr {
+pub(super) fn number(value: i128) -> Expr {
     Expr::Value(Datum::whole(value))
 }
 
@@ -132,29 +132,40 @@ impl<'b> Builder<'b> {
             .collect()
     }
 
-    /// Finds the variables of an `INTO`. A `RECORD` takes the names of the columns.
-    fn targets(&mut self, query: &Query, action: &Action) -> Read<Vec<usize>> {
-        let record = if let [name] = &query.into[..] { self.record(name) } else { None };
-        let Some(is_row) = record.map(|record| record.is_row) else {
-            return query.into.iter().map(|name| self.target(name)).collect();
-        };
-        let (name, sources) = (&query.into[0], self.sources(action));
-        let earlier = self.fields(name);
-        if is_row {
-            return Ok(earlier);
-        }
-        let items = cut(&query.sql, "RETURNING").map_or(&query.sql[1..], |(_, items)| items);
+    /// Names the columns of a statement's result.
+    pub(super) fn labels_of(&self, sql: Phrase, action: &Action) -> Read<Vec<String>> {
+        let sources = self.sources(action);
+        let items = cut(sql, "RETURNING").map_or(&sql[1..], |(_, items)| items);
         let items = list(cut(items, "FROM WHERE").map_or(items, |(items, _)| items), ",");
         let is_star = |item: &Phrase| item.last().is_some_and(|last| last.is("*"));
         if items.iter().filter(|item| is_star(item)).count() > 1 {
             return unmodelled("SELECT a.*, b.* INTO");
         }
-        let (width, mut slots) = ((sources.len() + 1).saturating_sub(items.len()), Vec::new());
+        let width = (sources.len() + 1).saturating_sub(items.len());
         let labels = items
             .iter()
             .flat_map(|item| if is_star(item) { vec![None; width] } else { vec![label(item)] });
-        for (label, source) in labels.zip(sources) {
-            let field = label.or(source.map(|column| column.name.clone())).unwrap_or_default();
+        let named = |(label, source): (Option<String>, Option<&Column>)| {
+            label.or(source.map(|column| column.name.clone())).unwrap_or_default()
+        };
+        Ok(labels.zip(sources).map(named).collect())
+    }
+
+    /// Finds the variables of an `INTO`. A `RECORD` takes the `labels` of the columns.
+    pub(super) fn targets(
+        &mut self,
+        into: &[String],
+        labels: impl FnOnce(&Self) -> Read<Vec<String>>,
+    ) -> Read<Vec<usize>> {
+        let record = if let [name] = into { self.record(name) } else { None };
+        let Some(is_row) = record.map(|record| record.is_row) else {
+            return into.iter().map(|name| self.target(name)).collect();
+        };
+        let (name, earlier, mut slots) = (&into[0], self.fields(&into[0]), Vec::new());
+        if is_row {
+            return Ok(earlier);
+        }
+        for field in labels(self)? {
             let slot = self.implicit(&format!("{name}.{field}"));
             // Of two columns with one name, the first counts.
             slots.push(if slots.contains(&slot) {
@@ -233,7 +244,8 @@ impl<'b> Builder<'b> {
             let plainer = self.without_unread_items(query);
             plainer.and_then(|sql| self.lowered(&sql).ok()).ok_or(refusal)
         })?;
-        let (into, keeps) = (self.targets(query, &command.action)?, !query.into.is_empty());
+        let into = self.targets(&query.into, |it| it.labels_of(&query.sql, &command.action))?;
+        let keeps = !into.is_empty();
         (command.sets_user_variables, command.keeps_last_row) =
             (keeps && !is_postgres, query.keeps_last_row);
         command.is_counted = !is_postgres && !is_select && self.needed.has(ROW_COUNT_NAME);

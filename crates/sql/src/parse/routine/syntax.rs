@@ -4,10 +4,12 @@ use super::super::lexer::{Lexeme, after, is_phrase, spelled};
 use super::super::tokens::too_deep;
 use super::super::tree::{Engine, MAX_NESTING};
 use super::condition::{self, Condition};
+use super::cursors::Cursor;
+use super::loops::Scope;
 use super::phrase::{
     Phrase, begins, cut, eat, expect, find, list, name_of, path, unexpected, until, written,
 };
-use super::{Read, refuse, unmodelled};
+use super::{Read, unmodelled};
 
 /// Statements with their lines.
 pub(super) type Body = Vec<(u32, Statement)>;
@@ -23,6 +25,12 @@ pub(super) enum Statement {
     If(Vec<(Vec<Lexeme>, Body)>, Body, Vec<Lexeme>),
     Block(Block),
     Leave(String),
+    /// The turn of a loop, which only a `Leave` ends.
+    Repeat(Body),
+    Open(Cursor),
+    /// A cursor's number, the variables for its next row, and the label of the `FOR` that ends without one.
+    Fetch(usize, Vec<String>, Option<String>),
+    Close(usize),
     /// A `RETURN`, whose value may be empty.
     Return(Vec<Lexeme>),
     /// An error, by its SQLSTATE; `None` for the one that is being handled.
@@ -44,6 +52,8 @@ pub(super) struct Query {
 #[derive(Default)]
 pub(super) struct Block {
     pub label: Option<String>,
+    /// The variable of a `FOR` over numbers, which hides an outer one of its name.
+    pub counter: Option<String>,
     pub declarations: Body,
     pub body: Body,
     pub handlers: Vec<Handler>,
@@ -70,6 +80,7 @@ pub(super) fn flattened(body: &Body) -> Vec<&Statement> {
                 let handlers = block.handlers.iter().map(|handler| &handler.body);
                 handlers.chain([&block.declarations, &block.body]).collect()
             }
+            Statement::Repeat(turn) => vec![turn],
             _ => Vec::new(),
         };
         all.extend(inner.into_iter().flat_map(flattened));
@@ -78,23 +89,34 @@ pub(super) fn flattened(body: &Body) -> Vec<&Statement> {
 }
 
 pub(super) fn read(lexemes: Phrase, engine: Engine) -> Read<Body> {
-    let mut reader = Reader { rest: lexemes, engine, depth: 0 };
+    let (scopes, cursors) = Default::default();
+    let mut reader = Reader { whole: lexemes, rest: lexemes, engine, depth: 0, scopes, cursors };
     let body = reader.body()?;
     if reader.rest.is_empty() { Ok(body) } else { unexpected(reader.rest) }
 }
 
-struct Reader<'l> {
-    rest: Phrase<'l>,
-    engine: Engine,
+pub(super) struct Reader<'l> {
+    pub whole: Phrase<'l>,
+    pub rest: Phrase<'l>,
+    pub engine: Engine,
     depth: usize,
+    pub scopes: Vec<Scope>,
+    pub cursors: Vec<Cursor>,
 }
 
 impl<'l> Reader<'l> {
-    fn eat(&mut self, words: &str) -> bool {
+    pub(super) fn eat(&mut self, words: &str) -> bool {
         eat(&mut self.rest, words)
     }
 
-    fn line(&self) -> u32 {
+    /// Passes the label that may follow an `END`.
+    pub(super) fn eat_label(&mut self, label: Option<&String>) {
+        if label.is_some() && self.rest.first().and_then(name_of).as_ref() == label {
+            self.rest = &self.rest[1..];
+        }
+    }
+
+    pub(super) fn line(&self) -> u32 {
         self.rest.first().map_or(0, |first| first.line)
     }
 
@@ -105,9 +127,11 @@ impl<'l> Reader<'l> {
         sentence
     }
 
-    fn body(&mut self) -> Read<Body> {
+    pub(super) fn body(&mut self) -> Read<Body> {
         let mut body = Vec::new();
-        while !self.rest.is_empty() && !begins(self.rest, "END ELSE ELSIF ELSEIF WHEN EXCEPTION") {
+        while !self.rest.is_empty()
+            && !begins(self.rest, "END ELSE ELSIF ELSEIF WHEN EXCEPTION UNTIL")
+        {
             body.extend(self.nested(Self::statement)?);
         }
         Ok(body)
@@ -135,14 +159,16 @@ impl<'l> Reader<'l> {
         {
             (label, self.rest) = (name_of(name), later);
         }
-        if begins(self.rest, "LOOP WHILE REPEAT FOR FOREACH") {
-            return refuse(
-                "Loops (`{}`) are not modelled. Write out the statements for each row of the race.",
-                "模型不支持循环（`{}`）。请为参与竞态的每一行分别写出语句。",
-                &[&self.rest[0].text.to_uppercase()],
-            );
-        }
-        let statement = if begins(self.rest, "BEGIN DECLARE") {
+        let departures =
+            if self.engine == Engine::MySql { "LEAVE ITERATE" } else { "EXIT CONTINUE" };
+        let statement = if begins(self.rest, "LOOP WHILE REPEAT FOR FOREACH") {
+            self.repetition(label)?
+        } else if begins(self.rest, departures) {
+            let sentence = self.sentence();
+            return self.departure(sentence);
+        } else if begins(self.rest, "OPEN FETCH CLOSE") {
+            return self.use_of_cursor().map(|statement| vec![statement]);
+        } else if begins(self.rest, "BEGIN DECLARE") {
             self.block(label)?
         } else if self.eat("IF") {
             self.branches(None)?
@@ -159,7 +185,9 @@ impl<'l> Reader<'l> {
     }
 
     fn block(&mut self, label: Option<String>) -> Read<Statement> {
-        let mut block = Block { label, ..Block::default() };
+        let (outer, mut block) = (self.scopes.len(), Block { label, ..Block::default() });
+        let scope = |label| Scope { label, is_loop: false, sets_found: false };
+        self.scopes.extend(block.label.clone().map(scope));
         let is_postgres = self.engine == Engine::Postgres;
         while is_postgres && !begins(self.rest, "BEGIN") {
             if !self.eat("DECLARE") {
@@ -189,15 +217,37 @@ impl<'l> Reader<'l> {
             block.handlers.push(Handler { line, conditions, continues: false, body: self.body()? });
         }
         expect(&mut self.rest, "END")?;
-        if block.label.is_some() && self.rest.first().and_then(name_of) == block.label {
-            self.rest = &self.rest[1..];
-        }
+        self.eat_label(block.label.as_ref());
+        self.scopes.truncate(outer);
         Ok(Statement::Block(block))
+    }
+
+    /// Reads `OPEN`, `FETCH` or `CLOSE`.
+    fn use_of_cursor(&mut self) -> Read<Statement> {
+        let sentence = self.sentence();
+        let mut rest = &sentence[1..];
+        if begins(sentence, "OPEN") {
+            return self.declared_cursor(rest).map(Statement::Open);
+        } else if begins(sentence, "CLOSE") {
+            return Ok(Statement::Close(self.declared_cursor(rest)?.number));
+        }
+        _ = [eat(&mut rest, "NEXT"), eat(&mut rest, "FROM")];
+        let cursor = self.declared_cursor(until(&mut rest, "INTO")?)?;
+        let into = targets(&mut rest)?;
+        if rest.is_empty() {
+            Ok(Statement::Fetch(cursor.number, into, None))
+        } else {
+            unexpected(rest)
+        }
     }
 
     fn declaration(&mut self) -> Read<Vec<Statement>> {
         let mut rest = self.sentence();
         let names = targets(&mut rest)?;
+        if eat(&mut rest, "CURSOR FOR") || eat(&mut rest, "CURSOR IS") {
+            self.cursor(&names[0], rest, true);
+            return Ok(Vec::new());
+        }
         eat(&mut rest, "CONSTANT");
         let (of_type, value) = cut(rest, "DEFAULT := =").unwrap_or((rest, &[]));
         if let Some(nth) = find(of_type, "CURSOR REFCURSOR CONDITION ALIAS NOT") {
@@ -239,7 +289,7 @@ impl<'l> Reader<'l> {
     }
 }
 
-fn targets(rest: &mut Phrase) -> Read<Vec<String>> {
+pub(super) fn targets(rest: &mut Phrase) -> Read<Vec<String>> {
     let mut names = vec![path(rest)?];
     while eat(rest, ",") {
         names.push(path(rest)?);
@@ -272,8 +322,6 @@ fn simple(sentence: Phrase, engine: Engine) -> Read<Vec<Statement>> {
         vec![Statement::Output(rest.to_vec())]
     } else if eat(&mut rest, "RETURN") {
         vec![Statement::Return(rest.to_vec())]
-    } else if sentence.len() == 2 && eat(&mut rest, if is_mysql { "LEAVE" } else { "EXIT" }) {
-        vec![Statement::Leave(path(&mut rest)?)]
     } else if eat(&mut rest, if is_mysql { "DO" } else { "PERFORM" }) {
         vec![query(&written("SELECT {}", &[rest], line))?]
     } else if eat(&mut rest, "GET") {

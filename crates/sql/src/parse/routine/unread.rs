@@ -1,11 +1,14 @@
 //! Values that decide nothing, such as a message for the caller. They are checked but not computed, so they may
 //! use JSON and formatting that the model lacks.
 
+use sqlparser::ast;
+
 use super::super::lexer::{Class, Lexeme, blank};
 use super::super::lower::{line_of, lowercase};
-use super::super::{ddl, uncomputed};
+use super::super::{ddl, tokens, uncomputed};
 use super::builder::{Builder, RESULT};
 use super::calls::HAS_ROW;
+use super::cursors::Cursor;
 use super::header::Language;
 use super::phrase::{Phrase, begins, find, is_any, list, name_of, unexpected, until, written};
 use super::syntax::{Query, Statement};
@@ -64,10 +67,10 @@ pub(super) fn has_from(value: Phrase) -> bool {
 }
 
 impl Builder<'_> {
-    /// Refuses an unread value that is no expression, or names an unknown variable. Its queries are lowered elsewhere.
-    pub(super) fn check_unread(&self, value: Phrase) -> Read<()> {
+    /// Lists the names and constants in a value, outside its queries. Refuses it if it is no expression.
+    fn operands(&self, value: Phrase) -> Read<Vec<ast::Expr>> {
         if value.is_empty() {
-            return Ok(());
+            return Ok(Vec::new());
         }
         let mut plain = value.to_vec();
         for query in queries(value).unwrap_or_default() {
@@ -76,12 +79,16 @@ impl Builder<'_> {
             blank(&mut plain[start - in_array..start + query.len()]);
             plain.splice(start..start + 3, written("(NULL)", &[], query[0].line));
         }
+        uncomputed::operands(&plain, self.schema.engine, &self.routines.setup_names)
+    }
+
+    /// Refuses an unread value that is no expression, or names an unknown variable. Its queries are lowered elsewhere.
+    pub(super) fn check_unread(&self, value: Phrase) -> Read<()> {
         let is_implied = |name: &str| {
             self.header.language == Language::PlPgSql
                 && ["found", "sqlerrm", "sqlstate"].contains(&name)
         };
-        for operand in uncomputed::operands(&plain, self.schema.engine, &self.routines.setup_names)?
-        {
+        for operand in self.operands(value)? {
             let parts = uncomputed::name_parts(&operand);
             let name = parts.iter().map(lowercase).collect::<Vec<_>>().join(".");
             if !parts.is_empty() && !is_implied(&name) {
@@ -95,6 +102,21 @@ impl Builder<'_> {
 }
 
 impl Builder<'_> {
+    /// Tells whether a statement that is not modelled is sure to be no typing mistake.
+    pub(super) fn is_well_formed(&self, statement: &Statement) -> bool {
+        let is_value = |value: Phrase| self.operands(value).is_ok();
+        match statement {
+            Statement::Sql(Query { sql, .. }) | Statement::Open(Cursor { query: sql, .. }) => {
+                tokens::any_statement(sql, self.schema.engine).is_ok()
+            }
+            Statement::Assign(_, value) | Statement::Output(value) | Statement::Return(value) => {
+                is_value(value)
+            }
+            Statement::If(branches, ..) => branches.iter().all(|(test, _)| is_value(test)),
+            _ => true,
+        }
+    }
+
     /// Puts NULL in the place of each function's call in a result, if nothing reads it.
     pub(super) fn without_unread_items(&self, query: &Query) -> Option<Vec<Lexeme>> {
         let sql = &query.sql;
@@ -179,6 +201,7 @@ impl Needed {
                     {
                         vec![&query.sql[..]]
                     }
+                    Statement::Open(cursor) => vec![&cursor.query[..]],
                     Statement::If(branches, ..) => {
                         branches.iter().map(|(test, _)| &test[..]).collect()
                     }

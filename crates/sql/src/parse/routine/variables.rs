@@ -46,6 +46,13 @@ impl<'b> Builder<'b> {
         self.variables.len() - 1
     }
 
+    /// Adds a variable that a run shows by `name`, and that no code can name.
+    pub(super) fn hidden(&mut self, name: String) -> usize {
+        let slot = self.add("", None);
+        self.variables[slot].name = name;
+        slot
+    }
+
     /// Finds or adds a variable that needs no declaration.
     pub(super) fn implicit(&mut self, name: &str) -> usize {
         self.slot(name).unwrap_or_else(|| self.add(name, None))

@@ -81,8 +81,8 @@ impl Flow<'_> {
         self.observe(table.checks.iter().map(|(_, check)| check), scope);
         self.observe(table.indexes.iter().filter_map(|index| index.filter.as_ref()), scope);
         for foreign in &table.foreign_keys {
-            let key = self.schema.tables[foreign.parent].key()[0];
-            self.classes.join(row[foreign.column], Place::Column(foreign.parent, key));
+            let (parent, key) = self.schema.referenced(foreign);
+            self.classes.join(row[foreign.column], Place::Column(parent, key));
         }
     }
 
@@ -104,7 +104,8 @@ impl Flow<'_> {
                     self.observe_rows(command);
                     let used = if into.is_empty() { Use::Set } else { Use::Sequence };
                     self.subqueries_lock = command.enclosing.is_some();
-                    for (value, slot) in self.statement(&command.action, used).into_iter().zip(into)
+                    for (value, slot) in
+                        self.statement(&command.action, used).into_iter().cycle().zip(into)
                     {
                         self.classes.join(value, Place::Variable(call, *slot));
                     }

@@ -83,8 +83,11 @@ impl Run<'_> {
                         && new[foreign.column] != Datum::Null
                         && !self.sql.command.is_restored
                     {
-                        let parent =
-                            Spot { table: foreign.parent, index: 0, entry: spot.entry[..1].into() };
+                        let parent = Spot {
+                            table: foreign.parent,
+                            index: foreign.index,
+                            entry: spot.entry[..1].into(),
+                        };
                         if !self.once(|run| run.lock_parent(&parent))? {
                             return Ok(Some(Obstacle::NoParent));
                         }
@@ -104,14 +107,16 @@ impl Run<'_> {
         Ok(None)
     }
 
-    /// Locks a parent row, or the gap where it is missing. Returns whether it exists.
+    /// Locks a parent's entry, or the gap where it is missing. Returns whether it exists. Through a secondary index the
+    /// row itself stays unlocked.
     fn lock_parent(&mut self, key: &Spot) -> Attempt<bool> {
-        if !self.server.innodb.has(key) {
+        let mut entries = self.server.innodb.entries(key).iter();
+        let Some(entry) = entries.find(|spot| spot.entry.starts_with(&key.entry)).cloned() else {
             self.lock_gap(&self.server.innodb.after(key))?;
             return Ok(false);
-        }
-        self.lock(key, Mode::Shared, false)?;
-        Ok(self.current(key).is_some())
+        };
+        self.lock(&entry, Mode::Shared, false)?;
+        Ok(self.current(&self.schema.key_at(&entry)).is_some())
     }
 
     /// Makes an index entry, or returns the key of the row that has its unique value.

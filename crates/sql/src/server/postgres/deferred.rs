@@ -40,8 +40,9 @@ impl Run<'_> {
         for (key, nth) in self.own().work.deferred.0.clone() {
             let foreign = &self.schema.tables[key.table].foreign_keys[nth];
             self.renew_snapshot()?;
-            let parent =
-                self.current(&key).map(|row| (foreign.parent, row[foreign.column].clone()));
+            let parent = self
+                .current(&key)
+                .map(|row| (self.schema.referenced(foreign), row[foreign.column].clone()));
             self.lock_parents(key.table, parent.as_slice())?;
         }
         Ok(())

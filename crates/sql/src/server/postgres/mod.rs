@@ -17,7 +17,7 @@ use super::rows::{Row, Spot, add, overlaid, row_at};
 use super::run::{Attempt, Run, Stop, Wait, Wanted, fail};
 use super::select::{Purpose, Scan, Visit};
 use super::transaction::Work;
-use crate::tree::{Busy, Conflict, Datum, Event, Expr, Level, Op, Strength, TableMode};
+use crate::tree::{Busy, Conflict, Datum, Event, Expr, Level, Op, Place, Strength, TableMode};
 
 /// Tells whether two row locks exclude each other (table 13.3).
 fn conflict(a: Strength, b: Strength) -> bool {
@@ -314,18 +314,17 @@ impl<'a> Run<'a> {
                 && *value != Datum::Null
                 && checked.as_ref().is_none_or(|old| old[foreign.column] != *value)
             {
-                self.parents.push((foreign.parent, value.clone()));
+                self.parents.push((schema.referenced(foreign), value.clone()));
             }
         }
         Ok(())
     }
 
     /// Checks the foreign keys of the rows that the statement has written to `table`.
-    pub(super) fn lock_parents(&mut self, table: usize, parents: &[(usize, Datum)]) -> Attempt<()> {
-        for (parent, key) in parents.iter().cloned() {
+    pub(super) fn lock_parents(&mut self, table: usize, parents: &[(Place, Datum)]) -> Attempt<()> {
+        for ((parent, column), key) in parents.iter().cloned() {
             self.lock_table((parent, TableMode::RowShare), true)?;
-            let column = Expr::Column(self.schema.tables[parent].key()[0]);
-            let filter = Expr::Apply(Op::Eq, vec![column, Expr::Value(key)]);
+            let filter = Expr::Apply(Op::Eq, vec![Expr::Column(column), Expr::Value(key)]);
             let Some(row) = self.once(|run| run.read(parent, &filter))?.pop() else {
                 return fail(Fault::NoParent, &self.schema.tables[table].name);
             };

@@ -40,7 +40,11 @@ impl Catalog<'_> {
     /// Lists the fields that `used` reads of the record which a statement fills with `*`. `None` if any column may count.
     fn fields_read(&self, statement: &[Lexeme], used: &[&[Lexeme]]) -> Option<Vec<String>> {
         let query = behind(statement, "RETURNING").or(behind(statement, "SELECT"))?;
-        let record = word(behind(query, "INTO STRICT|INTO")?.first()?)?;
+        let head = statement
+            .windows(4)
+            .find(|words| words[0].is("FOR") && begins(&words[2..], "IN SELECT"));
+        let record =
+            word(head.map(|words| &words[1..]).or(behind(query, "INTO STRICT|INTO"))?.first()?)?;
         let order = behind(query, "BY").unwrap_or_default();
         let mut keys = order.iter().take_while(|lexeme| !lexeme.is("LIMIT"));
         if !has(query, "* INTO|* FROM")
@@ -59,7 +63,7 @@ impl Catalog<'_> {
             for nth in (0..other.len()).filter(|&nth| word(&other[nth]).as_ref() == Some(&record)) {
                 match (&other[..nth], &other[nth + 1..]) {
                     (_, [dot, field, ..]) if dot.is(".") => fields.push(word(field)?),
-                    ([.., before], _) if is_any(before, "INTO STRICT RETURN") => {}
+                    ([.., before], _) if is_any(before, "INTO STRICT RETURN FOR") => {}
                     (_, later) if begins(later, "RECORD") || is_own_row(later) => {
                         is_declared = true
                     }
