@@ -150,7 +150,7 @@ fn a_module_that_is_not_simulated_is_refused_at_its_first_use() {
     for (import, usage, why) in [
         ("import asyncio", "asyncio.gather()", "asyncio.gather is not simulated"),
         ("import psycopg2.pool as pool", "print(pool)", "there is no database here"),
-        ("import redis.asyncio", "redis.asyncio.Redis()", "redis.asyncio is not simulated"),
+        ("import redis.cluster", "redis.cluster.RedisCluster()", "redis.cluster is not simulated"),
         ("from time import tzset", "tzset()", "time.tzset is not simulated"),
         (
             "from concurrent.futures import TimeoutError",
