@@ -9,7 +9,7 @@ const says = {
   solved: say("✓ Your solution counts.", "✓ 已完成，你的解法已计入。"),
   won: say("✓ Your win counts.", "✓ 成功了，已计入。"),
   trying: say("Handing in your try…", "正在提交这次尝试…"),
-  missed: say("Your try is in. Try again.", "已提交，再试一次。"),
+  missed: say("Your try is in. Try again.", "这次已计入，再试一次。"),
   impossible: say("That try could not be counted.", "这次尝试无法计入。"),
   closed: say("Tries no longer count. Look at the projector.", "统计已结束，请看大屏幕。"),
   refused: say("✗ Not counted. Start again, with fewer steps.", "✗ 未能计入。请重新开始，少用几步。"),

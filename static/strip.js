@@ -13,7 +13,7 @@ const says = {
 };
 
 const strip = Object.assign(document.createElement("a"), { className: "strip", href: "static/class.html", hidden: true, ariaLive: "polite" });
-document.body.append(strip);
+document.body.prepend(strip);
 
 let seen; // what the trainer shows
 let hasStarted = false; // whether the simulator has shown an exercise
@@ -39,6 +39,7 @@ function draw() {
   strip.inert = parts[0] === says.loads;
   // A goal is on a lesson's path, so its Next comes back when the class has moved on.
   document.body.classList.toggle("in-exercise", isAtDrill && (drill.open || !isGoal()));
+  document.body.classList.toggle("after-goal", isAtDrill && !drill.open && isGoal());
 }
 
 function handIn() {

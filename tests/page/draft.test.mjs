@@ -31,6 +31,37 @@ for (const [name, screen] of Object.entries(SCREENS)) {
     await close();
   });
 
+  test(`on ${name}, Back takes a fix back, Forward applies it again, and a wrong one can go at the end`, async () => {
+    const { page, close } = await open("commit/two-phase", screen);
+    const fixed = page.locator(".draft li.fixed");
+    const apply = () => page.locator(".fix-card.open [name=apply]").click();
+    for (const label of ["Hint", "Show me", "See why, and fix it"]) await button(page, label).click();
+    await expect(page.locator(".fix-card.open [data-standing=holds]").first()).toBeVisible();
+    await apply();
+    await page.goBack();
+    await expect(page.locator(".fix-card.open")).toBeVisible();
+    await page.goForward();
+    await expect(fixed).toHaveCount(1);
+    await page.goBack();
+    await page.goBack();
+    await expect(fixed).toHaveCount(0);
+    await page.goForward();
+    await page.goForward();
+    await expect(fixed).toHaveCount(1);
+
+    for (const label of ["Clear the faults, and go on", "Hint", "Show me", "See why, and fix it"]) await button(page, label).click();
+    await page.getByRole("button", { name: /presume commit/ }).click();
+    await apply();
+    await button(page, "See why, and fix it").click();
+    await page.locator(".fix-card.open:has([data-standing=holds]) [name=apply]").click();
+    await button(page, "Watch").click();
+    await expect(page.locator(".draft .unlisted")).not.toContainText("draft’s mistakes");
+    await button(page, "Take back the changes that fixed nothing").click();
+    await expect(button(page, "Take back the changes that fixed nothing")).toHaveCount(0);
+    await expect(fixed).toHaveCount(2);
+    await close();
+  });
+
   test(`on ${name}, the machines stand still when a drag begins`, async () => {
     for (const route of ["lock/redis", "wallet/check-then-debit", "agree/raft"]) {
       const { page, close } = await open(route, screen);

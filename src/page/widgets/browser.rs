@@ -93,6 +93,15 @@ pub(crate) fn set_address(presents: bool, fragment: &str, is_entry: bool) {
     };
 }
 
+/// Keeps a text with the current entry of the history.
+pub(crate) fn set_entry_state(text: &str) {
+    let _ = gloo::utils::history().replace_state(&text.into(), "");
+}
+
+pub(crate) fn entry_state() -> Option<String> {
+    gloo::utils::history().state().ok()?.as_string()
+}
+
 /// Returns the page's address with `fragment`.
 pub fn address_with(fragment: &str) -> String {
     address(mode() == DisplayMode::Presented, fragment)

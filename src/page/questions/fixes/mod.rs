@@ -308,8 +308,13 @@ pub(crate) fn fix_in_run(player: &Player, cx: &PageCx) -> Option<(String, Option
     watched_fix(player, cx).or(of_why)
 }
 
+/// Returns the index of the fix that the last change has applied.
+pub(crate) fn just_applied_fix(player: &Player, cx: &PageCx) -> Option<usize> {
+    way_back_to_why(player, cx).filter(|back| back.applied.is_some()).map(|back| back.asked_as.1)
+}
+
 pub(crate) fn has_just_applied_fix(player: &Player, cx: &PageCx) -> bool {
-    way_back_to_why(player, cx).is_some_and(|back| back.applied.is_some())
+    just_applied_fix(player, cx).is_some()
 }
 
 /// Tells whether the last change has applied a fix that is not known, or expected, to be wrong.

@@ -25,7 +25,8 @@ fn text_for_phones(lesson_state: &LessonState, lang: Lang) -> String {
     if lesson_state.has_slide() && lesson_state.has_vote_ahead() {
         lesson_state.key(lang, false).into()
     } else {
-        lesson_state.text(lang).join("\n")
+        let (text, task) = (lesson_state.text(lang).join("\n"), lesson_state.your_turn(lang));
+        task.map_or(text.clone(), |task| format!("{text}\n{task}"))
     }
 }
 

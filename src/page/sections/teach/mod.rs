@@ -87,6 +87,13 @@ pub enum TeachMessage {
 
 sendable!(TeachMessage);
 
+/// Begins a presentation. Its slides choose their pictures, whatever was chosen for another run.
+fn enter_presentation(cx: &mut SectionCx) {
+    cx.window.mode = DisplayMode::Presented;
+    cx.preferences.choose_view(None);
+    cx.enter(Section::Teach);
+}
+
 impl Teach {
     pub(crate) fn new(planner: PlannerForm) -> Teach {
         Teach {
@@ -127,8 +134,7 @@ impl Teach {
             TeachMessage::TypeSlide(typed) => self.planner.new_slide = typed,
             TeachMessage::AddSlide(title, text) => self.add_slide(cx, &title, &text),
             TeachMessage::Present(plan) => {
-                cx.window.mode = DisplayMode::Presented;
-                cx.enter(Section::Teach);
+                enter_presentation(cx);
                 self.run_screen.begin_course(cx, plan);
                 cx.close_dialog();
                 if cx.classroom.class.is_some() && cx.has_class_voted() {
@@ -202,8 +208,7 @@ impl Teach {
 
     /// Presents a lesson from its title, outside a course.
     fn present_alone(&mut self, cx: &mut SectionCx, id: &str) {
-        cx.window.mode = DisplayMode::Presented;
-        cx.enter(Section::Teach);
+        enter_presentation(cx);
         cx.close_dialog();
         self.run_screen.open_lesson(cx, id);
         self.run_screen.come_back(cx);

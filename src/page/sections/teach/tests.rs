@@ -108,6 +108,15 @@ fn a_course_has_its_break_its_exercise_and_its_results() {
 }
 
 #[test]
+fn a_presentation_does_not_inherit_the_playgrounds_picture() {
+    let mut page = with_own_lesson();
+    page.send(PageMessage::Follow("playground/lock/redis".into()));
+    page.send(PlayerMessage::View(Some(faultline_engine::script::View::Timeline)));
+    page.send(TeachMessage::Present(page.cx.progress.planned.clone()));
+    assert_eq!(page.cx.preferences.view(), None);
+}
+
+#[test]
 fn a_link_to_a_course_brings_its_own_lessons_along() {
     let trainer = with_own_lesson();
     let link = course_link(&trainer.cx.progress.followed, link::stored);

@@ -371,6 +371,7 @@ pub(crate) fn use_address() {
                 || split_address(&link).is_some();
             let is_new = is_link && begun.as_ref() != Some(&link);
             if is_new {
+                history::fix_to_redo().into_iter().for_each(send);
                 send(PageMessage::Arrive(browser::mode(), link.clone()));
             }
             // A link stays in the address until its run is saved.

@@ -7,6 +7,7 @@ use crate::page::base::route::Route;
 use crate::page::player::film::FILMS;
 use crate::page::player::see_as::asked_see_as;
 use crate::page::questions::comparison::compared;
+use crate::page::questions::fixes::{FixesMessage, just_applied_fix};
 use crate::page::questions::why::asked_why;
 use crate::page::shell::saved::local_storage;
 use crate::page::shell::state::State;
@@ -89,7 +90,19 @@ pub(crate) fn note(state: &State) {
                     || old.pictures != new.pictures
                     || old.route.without_part() != new.route.clone().without_part()),
         );
+        if let Some(nth) = just_applied_fix(player, &state.cx).filter(|_| old.pictures[1]) {
+            browser::set_entry_state(&format!("{nth} {}", old.fragment));
+        }
     }
+}
+
+/// Returns the fix that has led from the shown Why? to the entry in the bar. Back takes it back, so Forward applies it again.
+pub(crate) fn fix_to_redo() -> Option<FixesMessage> {
+    let kept = browser::entry_state()?;
+    let (nth, from) = kept.split_once(' ')?;
+    let is_from_here =
+        SHOWN.with_borrow(|shown| shown.as_ref().is_some_and(|it| it.fragment == from));
+    nth.parse().ok().filter(|_| is_from_here).map(FixesMessage::Apply)
 }
 
 /// Replaces a shared link in the address bar with the page's own address.

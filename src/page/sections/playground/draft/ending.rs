@@ -6,6 +6,7 @@ use faultline_engine::catalog::Setup;
 use faultline_lab::fix::{Declarations, FixAsk, FixReport, FixVerdict};
 use faultline_lab::message::{FromWorker, Topic};
 use faultline_lessons::drafts::FirstDraft;
+use faultline_lessons::mistakes::DeclaredMistake;
 
 use crate::page::base::jobs::{Job, Jobs, WorkerNews};
 
@@ -53,6 +54,12 @@ impl DraftEnding {
                 has_failed: false,
             }));
         }
+    }
+
+    /// Tells whether the search has found that this mistake or limit remains.
+    pub(super) fn names(&self, mistake: &DeclaredMistake) -> bool {
+        let verdict = self.search.as_ref().and_then(|search| search.verdict.as_ref());
+        verdict.and_then(FixVerdict::remaining_mistake) == Some(mistake.id)
     }
 
     pub(super) fn forget(&mut self, jobs: &mut Jobs) {

@@ -29,6 +29,8 @@ const GO_ON: Text = Text::new("Go on to {}", "接着看 {}");
 const SEE_CHANGES: Text = Text::new("See what you changed", "看看改了什么");
 const CHANGES: Text = Text::new("From the draft to here", "从初稿到现在");
 const OTHER_CHANGES: Text = Text::new("other changes", "其他改动");
+const KEEP_ONLY_FIXES: Text =
+    Text::new("Take back the changes that fixed nothing", "撤回没起作用的改动");
 const NEEDED_BY: Text = Text::new("The run that needed it", "促成这项改动的运行");
 pub(super) const RESET: Text = Text::new("Begin this draft again", "从初稿重新开始");
 
@@ -47,6 +49,7 @@ pub(super) fn ending(cx: &SectionCx, run: &Timeline, open: &OpenDraft, draft: &F
         <div class="draft-end">
             <h4>{ FINISHED.say(lang) }</h4>
             { open.ending.search.as_deref().map(|search| search_result(lang, run, search)) }
+            if open.has_other_changes(cx, draft) { { button("link", KEEP_ONLY_FIXES.say(lang), DraftMessage::KeepOnlyFixes) } }
             { button("primary", SEE_CHANGES.say(lang), DraftMessage::ShowChanges(true)) }
             if open.shows_changes { <ChangesSheet changes={changes(cx, draft)} /> }
         </div>

@@ -74,6 +74,8 @@ pub(crate) enum DraftMessage {
     /// Play this script aside.
     Watch(String),
     ShowChanges(bool),
+    /// Take back the changes that fix no mistake.
+    KeepOnlyFixes,
     /// Ask for the search again, after the worker has failed.
     Retry,
     /// Forget the draft's progress, and begin with all its mistakes.
@@ -276,6 +278,13 @@ impl OpenDraft {
                 player.watch_from_first_fault(cx, script.play().timeline, Vec::new());
             }
             DraftMessage::ShowChanges(is_shown) => self.shows_changes = is_shown,
+            DraftMessage::KeepOnlyFixes => {
+                return_to_draft(player, cx, draft);
+                let (only_fixes, now) = (cx.progress.drafts.with_only_fixes(draft), cx.now());
+                cx.progress.drafts.set_setup(draft, &only_fixes, now);
+                switch_setup(player, cx, only_fixes.clone(), Some(Rc::clone(draft)));
+                (self.standing, player.run_mut(cx).has_new_fix) = (only_fixes, true);
+            }
             DraftMessage::Retry => self.ending.forget(&mut cx.jobs),
             DraftMessage::Reset => {
                 let entry = draft.setup.entry;
@@ -315,6 +324,10 @@ impl OpenDraft {
             let notice = Notice::Told(TAKEN_BACK.say(cx.lang()).into());
             cx.notify(notice);
         }
+    }
+
+    fn has_other_changes(&self, cx: &SectionCx, draft: &FirstDraft) -> bool {
+        differs(&cx.progress.drafts.with_only_fixes(draft), &self.standing)
     }
 
     fn is_aside(&self, run: &Run) -> bool {

@@ -149,6 +149,25 @@ fn a_wrong_fix_leaves_the_mistake_open_and_the_run_that_beats_it_ticks_nothing()
 }
 
 #[test]
+fn a_finished_draft_can_shed_a_wrong_fix_and_undo_brings_it_back() {
+    let mut page = open("lock/redis");
+    find(&mut page, 0);
+    fix(&mut page, "recheck on");
+    store(&mut page, &[("fencing", "on")]);
+    find(&mut page, 1);
+    fix(&mut page, "");
+    let rechecks = |page: &State| {
+        [&screen(page).standing, page.run().look().setup()]
+            .map(|it| it.settings.is("recheck", "on"))
+    };
+    assert_eq!((standings(&page), rechecks(&page)), (vec![Fixed; 2], [true; 2]));
+    press(&mut page, DraftMessage::KeepOnlyFixes);
+    assert_eq!((standings(&page), rechecks(&page)), (vec![Fixed; 2], [false; 2]));
+    page.send(FreePlayMessage::Undo);
+    assert_eq!(rechecks(&page), [true; 2]);
+}
+
+#[test]
 fn a_key_per_order_covers_the_stale_holder() {
     let mut page = open("lock/redis");
     store(&mut page, &[("key", "per-order")]);

@@ -205,15 +205,22 @@ pub(crate) fn mistakes(
             _ => known(cx, draft, nth, *standing),
         }
     });
+    let is_finished = standings.iter().all(|standing| standing.is_closed());
     let other = diagnosis.filter(|_| guilty.is_none()).and_then(|diagnosis| match culprit {
+        // The draft's end says what this is.
+        Some(culprit) if culprit.declared().is_some_and(|it| open.ending.names(it)) => {
+            Some(damage(&culprit.name, &culprit.sentence, false, lang))
+        }
         Some(culprit) => {
-            let has_other_changes = cx.progress.drafts.with_only_fixes(draft) != open.standing;
-            let advice = if has_other_changes { MAYBE_OWN } else { BESIDE };
-            Some(damage(&culprit.known_as(lang), advice.say(lang), false, lang))
+            let advice = match (open.has_other_changes(cx, draft), is_finished) {
+                (true, _) => MAYBE_OWN.say(lang),
+                (_, true) => &culprit.sentence,
+                _ => BESIDE.say(lang),
+            };
+            Some(damage(&culprit.known_as(lang), advice, false, lang))
         }
         None => diagnosis.culprits.is_none().then(|| damage(BROKEN.say(lang), "", false, lang)),
     });
-    let is_finished = standings.iter().all(|standing| standing.is_closed());
     let is_other_protocol = run.setup().entry.id != open.standing.entry.id;
     let offers_next_try =
         has_just_applied_working_fix(player, cx) && guilty.is_none() && !is_finished && !is_aside;
