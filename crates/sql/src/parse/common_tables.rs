@@ -17,7 +17,7 @@ pub(super) fn inlined(mut rest: Phrase) -> Vec<Lexeme> {
             && first.is("WITH")
             && let (statement, later) =
                 rest.split_at(rest.iter().position(is_end).unwrap_or(rest.len()))
-            && let Some(mut plain) = without_first(&statement[1..])
+            && let Some(mut plain) = without_definitions(&statement[1..])
         {
             (plain[0].line, plain[0].follows_space) = (first.line, true);
             all.extend(plain);
@@ -31,11 +31,11 @@ pub(super) fn inlined(mut rest: Phrase) -> Vec<Lexeme> {
 }
 
 /// Removes the definitions of a `WITH`, beginning with the last.
-fn without_first(definitions: Phrase) -> Option<Vec<Lexeme>> {
+fn without_definitions(definitions: Phrase) -> Option<Vec<Lexeme>> {
     let (name, rest) = (word(definitions.first()?)?, after(&definitions[1..], "AS")?);
     let (part, rest) = group(after(rest, "MATERIALIZED").unwrap_or(rest))?;
     let main = match after(rest, ",") {
-        Some(further) => without_first(further)?,
+        Some(further) => without_definitions(further)?,
         None => rest.to_vec(),
     };
     let is_name = |lexeme: &Lexeme| word(lexeme).as_ref() == Some(&name);
@@ -98,7 +98,7 @@ fn as_subquery(
         {
             // `RETURNING *` would have the query's column too.
             let has_star = tail.windows(2).any(|pair| pair[1].is("*") && !pair[0].is("."));
-            (Some(head).filter(|_| !has_star)?, key, "IN")
+            ((!has_star).then_some(head)?, key, "IN")
         }
         _ => return None,
     };
