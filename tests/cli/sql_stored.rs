@@ -328,7 +328,29 @@ SELECT * FROM jobs WHERE takers > 1;";
     assert_eq!(grid("with.sql", queue), "broken safe_retry safe_retry");
     let locked = queue.replace("LIMIT 1", "LIMIT 1 FOR UPDATE SKIP LOCKED");
     assert_eq!(grid("with.sql", &locked), "safe safe_retry safe_retry");
-    assert!(refusal("with.sql", &queue.replace("takers + 1", "next.id")).contains("`WITH"));
+    let guarded = queue.replace("next.id;", "next.id AND takers = 0;");
+    assert_eq!(grid("with.sql", &guarded), "safe safe_retry safe_retry");
+    for (old, new) in [("takers + 1", "next.id"), ("j.id", "id")] {
+        assert!(refusal("with.sql", &queue.replace(old, new)).contains("`WITH"));
+    }
+}
+
+#[test]
+fn an_upsert_that_sets_a_key_to_its_own_value_waits_for_a_childs_lock() {
+    let upsert = "CREATE TABLE counts (id BIGSERIAL PRIMARY KEY, n INT);
+CREATE TABLE users (id INT PRIMARY KEY, code INT UNIQUE, seen INT);
+CREATE TABLE visits (id INT PRIMARY KEY, code INT REFERENCES users (code));
+INSERT INTO counts VALUES (1, 0);
+INSERT INTO users VALUES (1, 10, 0);
+-- transaction: visit
+BEGIN; INSERT INTO visits VALUES (1, 10); UPDATE counts SET n = n + 1 WHERE id = 1; COMMIT;
+-- transaction: sign_in
+BEGIN; UPDATE counts SET n = n + 1 WHERE id = 1;
+INSERT INTO users VALUES (1, 10, 0) ON CONFLICT (id) DO UPDATE SET code = excluded.code, seen = 1; COMMIT;
+-- run: visit()
+-- run: sign_in()";
+    assert!(grid("upsert.sql", upsert).starts_with("safe_deadlock "));
+    assert!(grid("upsert.sql", &upsert.replace("code = excluded.code, ", "")).starts_with("safe "));
 }
 
 #[test]

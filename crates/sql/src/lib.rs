@@ -12,7 +12,7 @@
 //! - `INSERT`, `UPDATE` and `DELETE`, with `RETURNING` and each engine's upserts. MySQL counts the rows
 //!   that changed, as its command line does. With the wallet's `row-count matched` it counts as JDBC does.
 //! - Placeholders, MyBatis' XML, and the logs of ORMs, which become plain SQL first.
-//! - Functions, procedures and row triggers in PL/pgSQL, SQL and MySQL, with their variables, handlers, calls, loops and cursors.
+//! - Functions, procedures and row triggers in PL/pgSQL, SQL and MySQL, with their variables, handlers, calls and loops, and MySQL's cursors.
 //! - Exclusive advisory locks, `GET_LOCK`, and PostgreSQL's `LOCK TABLE`.
 //! - Tables in either dialect: integers, exact decimals, text, enums, booleans, times, serials, defaults,
 //!   `CHECK`, indexes, and unique and foreign keys, also PostgreSQL's deferred foreign keys, and its unique
@@ -24,7 +24,7 @@
 //!
 //! # What is refused
 //! Everything else is a [`Refusal`] with its name and line, because a wrong verdict is worse than none:
-//! - statement triggers, policies that can bind a call, views, `WITH` beyond `parse::common_tables`, `UNION`, `MERGE`, MySQL's `LOCK TABLES`, DDL after the setup, read
+//! - statement triggers, policies that can bind a call, PostgreSQL's cursors, views, `WITH` beyond `parse::common_tables`, `UNION`, `MERGE`, MySQL's `LOCK TABLES`, DDL after the setup, read
 //!   uncommitted, floating point, and clauses that only the other engine has;
 //! - changes of a primary key or of one that a foreign key refers to, and deletes from a table that a foreign key refers to, so all cascades;
 //! - joins that lock or write, and correlated subqueries in writes and locking reads;

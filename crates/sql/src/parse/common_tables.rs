@@ -73,7 +73,10 @@ fn as_subquery(
     let is_column = |lexeme: &Lexeme| word(lexeme).as_ref() == Some(&column);
     let filter = clause(main, "WHERE").filter(|_| is_any(&main[0], "UPDATE DELETE"))?;
     let end = clause(main, "RETURNING").unwrap_or(main.len());
-    let (head, condition, tail) = (&main[..filter], main.get(filter + 1..end)?, &main[end..]);
+    let (head, conditions) = (&main[..filter], main.get(filter + 1..end)?);
+    clause(conditions, "OR").is_none().then_some(())?;
+    let (condition, tail) =
+        main[filter + 1..].split_at(clause(conditions, "AND").unwrap_or(conditions.len()));
     let is_key = |key: Phrase| {
         matches!(key, [_] | [_, _, _]) && key.iter().all(|it| it.is(".") || word(it).is_some())
     };
@@ -96,9 +99,12 @@ fn as_subquery(
                 && dot.is(".")
                 && is_column(own) =>
         {
-            // `RETURNING *` would have the query's column too.
-            let has_star = tail.windows(2).any(|pair| pair[1].is("*") && !pair[0].is("."));
-            ((!has_star).then_some(head)?, key, "IN")
+            // Without a table's name, `*` has the query's column too, and that column is ambiguous.
+            let is_bare = |pair: &[Lexeme]| {
+                is_column(&pair[1]) && !pair[0].is(".")
+                    || pair[1].is("*") && is_any(&pair[0], "RETURNING ,")
+            };
+            ((!main.windows(2).any(is_bare)).then_some(head)?, key, "IN")
         }
         _ => return None,
     };

@@ -30,7 +30,8 @@ fn definitions(statement: Phrase, earlier: Phrase) -> Option<Vec<Lexeme>> {
         if let Some(test) = after(sentence, "IF NOT EXISTS") {
             let (test, rest) = group(test).filter(|_| guard.is_none())?;
             let is_catalog = |name: String| name.starts_with("pg_") || name == "information_schema";
-            test.iter().filter_map(word).any(is_catalog).then_some(())?;
+            let is_plain = !test.iter().any(|it| is_any(it, "OR IN NOT count LIKE <> !="));
+            (is_plain && test.iter().filter_map(word).any(is_catalog)).then_some(())?;
             (guard, sentence) = (Some(test), after(rest, "THEN")?);
         } else if let Some([error, rest @ ..]) =
             after(sentence, "EXCEPTION WHEN").or(after(sentence, "WHEN"))
@@ -48,6 +49,27 @@ fn definitions(statement: Phrase, earlier: Phrase) -> Option<Vec<Lexeme>> {
         }
     }
     Some(all.split_off(earlier.len()))
+}
+
+/// The endings of the names that PostgreSQL gives to constraints and indexes, each with the word that makes one.
+const GENERATED: [(&str, &str); 6] = [
+    ("_pkey", "PRIMARY"),
+    ("_key", "UNIQUE"),
+    ("_fkey", "REFERENCES"),
+    ("_check", "CHECK"),
+    ("_excl", "EXCLUDE"),
+    ("_idx", "INDEX"),
+];
+
+/// Tells whether a statement may make something that gets `name` from the server, such as `orders_total_check`.
+fn may_generate(statement: Phrase, name: &str) -> bool {
+    let name = name.to_lowercase();
+    let is_made = |(end, key): &(&str, &str)| {
+        name.trim_end_matches(char::is_numeric).ends_with(end)
+            && statement.iter().any(|it| it.is(key))
+    };
+    GENERATED.iter().any(is_made)
+        && statement.iter().filter_map(word).any(|table| name.starts_with(&(table + "_")))
 }
 
 /// Returns `Some` if a statement defines what nothing `earlier` has named, and its `guard` asks for just that.
@@ -72,6 +94,7 @@ fn is_new(statement: Phrase, guard: Option<Phrase>, earlier: Phrase) -> Option<(
         !statement[kind].is("COLUMN")
             || other.iter().any(|it| it.text.eq_ignore_ascii_case(&table.text))
     };
-    let is_named = earlier.split(|it| it.is(";")).filter(is_about).flatten().any(is_name);
+    let mut others = earlier.split(|it| it.is(";")).filter(is_about);
+    let is_named = others.any(|it| it.iter().any(is_name) || may_generate(it, &name.text));
     (!is_named && guard.is_none_or(|test| test.iter().any(is_name))).then_some(())
 }

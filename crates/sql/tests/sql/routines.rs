@@ -82,7 +82,7 @@ fn the_rest_is_refused_by_name_and_line() {
     for (statement, named) in [
         ("FOREACH p_amount IN ARRAY '{1}' LOOP NULL; END LOOP;", "FOREACH"),
         ("EXIT;", "fits no loop"),
-        ("DECLARE c CURSOR FOR SELECT 1 FROM payouts FOR UPDATE; BEGIN OPEN c; END;", "CURSOR"),
+        ("DECLARE c CURSOR FOR SELECT 1; BEGIN END;", "CURSOR"),
         ("EXECUTE 'DELETE FROM accounts';", "EXECUTE"),
         ("RETURN charge(p_amount);", "charge"),
         ("CALL withdraw(2, 1);", "Use CALL for a procedure"),

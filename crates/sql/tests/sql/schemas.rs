@@ -98,6 +98,8 @@ fn code_is_refused_only_if_it_may_reach_a_table_in_use() {
         DO $$ BEGIN {UNLESS} 'two') THEN CREATE UNIQUE INDEX one ON t (v); END IF; END $$ | SELECT 1 | 2: `DO` may affect `t`
         CREATE INDEX one ON t (v); DO $$ BEGIN {UNLESS} 'one') THEN CREATE UNIQUE INDEX one ON t (v); END IF; END $$ | SELECT 1 | 2: `DO` may affect `t`
         DO $$ BEGIN {UNLESS} 'w') THEN ALTER TABLE t ADD COLUMN w INT; UPDATE t SET w = 1; END IF; END $$ | SELECT 1 | 2: `DO` may affect `t`
+        ALTER TABLE t ADD CHECK (v < 900); DO $$ BEGIN ALTER TABLE t ADD CONSTRAINT t_v_check CHECK (v < 9); EXCEPTION WHEN duplicate_object THEN NULL; END $$ | SELECT 1 | 2: `DO` may affect `t`
+        DO $$ BEGIN {UNLESS} 'one' OR relname = 't') THEN CREATE UNIQUE INDEX one ON t (v); END IF; END $$ | SELECT 1 | 2: `DO` may affect `t`
         DO $$ BEGIN EXECUTE made_up; END $$ | SELECT 1 | 2: `DO` may affect `t`
         CREATE VIEW w AS SELECT * FROM t | SELECT * FROM w | 2: `CREATE VIEW w`
         CREATE TABLE x () INHERITS (t) | SELECT 1 | 2: `INHERITS (t)`

@@ -378,22 +378,20 @@ BEGIN
   INSERT INTO seen VALUES (key);
 END $$ LANGUAGE plpgsql
 
--- case: a cursor keeps the snapshot of its OPEN → 2 11 21 200 300
+-- case: a FOR keeps the snapshot of its start, and needs both bounds → 2 200 300
 CREATE PROCEDURE f(amount INT) AS $$
-DECLARE rich CURSOR FOR SELECT v FROM t WHERE v > amount ORDER BY id; entries CURSOR FOR SELECT v FROM e; got INT;
+DECLARE got INT;
 BEGIN
-  amount := 150;
-  OPEN rich;
-  PERFORM 1 FROM gate FOR UPDATE;
-  UPDATE t SET v = 0 WHERE id = 2;
-  LOOP
-    FETCH rich INTO got;
-    EXIT WHEN NOT FOUND;
+  FOR got IN SELECT v FROM t WHERE v > 2 * amount ORDER BY id LOOP
+    PERFORM 1 FROM gate FOR UPDATE;
+    UPDATE t SET v = v WHERE id = 2;
     INSERT INTO seen VALUES (got);
   END LOOP;
-  CLOSE rich;
-  IF got IS NULL THEN INSERT INTO seen VALUES (2); END IF;
-  FOR entry IN entries LOOP INSERT INTO seen VALUES (entry.v + 1); END LOOP;
+  SELECT v INTO got FROM e WHERE id = 7;
+  BEGIN
+    FOR i IN 1..got LOOP NULL; END LOOP;
+  EXCEPTION WHEN null_value_not_allowed THEN INSERT INTO seen VALUES (2);
+  END;
 END $$ LANGUAGE plpgsql
 
 -- case: a WITH that only finds the rows of a write → 1 282

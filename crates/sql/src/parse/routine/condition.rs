@@ -6,6 +6,7 @@ use super::phrase::{self, Phrase, begins, cut, eat, is_any, unexpected};
 use super::{Read, refuse, unmodelled};
 
 pub(super) const CASE_NOT_FOUND: &str = "20000";
+pub(super) const NULL_NOT_ALLOWED: &str = "22004";
 pub(super) const NO_DATA_FOUND: &str = "P0002";
 pub(super) const TOO_MANY_ROWS: &str = "P0003";
 /// MySQL's warning that `SELECT … INTO` has found no row.
@@ -22,7 +23,7 @@ const POSTGRES_NAMES: [(&str, &str); 30] = [
     ("cardinality_violation", "21000"),
     ("data_exception", "22000"),
     ("string_data_right_truncation", "22001"),
-    ("null_value_not_allowed", "22004"),
+    ("null_value_not_allowed", NULL_NOT_ALLOWED),
     ("invalid_datetime_format", "22007"),
     ("division_by_zero", "22012"),
     ("invalid_text_representation", "22P02"),

@@ -1,5 +1,5 @@
-//! Cursors, also that of a `FOR`. Opening one reads all its rows into variables, as MySQL does. PostgreSQL reads them later,
-//! but from the same snapshot, so only a query that locks could tell.
+//! MySQL's cursors, and the query of PL/pgSQL's `FOR`. Opening one reads all its rows into variables, as MySQL does.
+//! PostgreSQL may read them later, but from the same snapshot, so only a query that locks could tell.
 
 use super::super::kind::Kind;
 use super::super::lexer::Lexeme;
@@ -19,8 +19,6 @@ pub(super) struct Cursor {
     pub number: usize,
     pub name: String,
     pub query: Vec<Lexeme>,
-    /// Whether it has a `DECLARE`, and so is opened and closed by name.
-    pub is_declared: bool,
 }
 
 /// The variables of a cursor.
@@ -62,10 +60,10 @@ impl Builder<'_> {
     fn open_plain(&mut self, cursor: &Cursor, query: Phrase) -> Read<()> {
         let (mut command, kinds) = self.lowered(query)?;
         command.is_cursor = true;
-        // Only the `FOR` of a function locks its first rows all at once.
-        let is_lazy = self.is_postgres() && (cursor.is_declared || !self.context.is_in_statement);
+        // In PostgreSQL, only a function locks its first rows all at once.
+        let is_lazy = self.is_postgres() && !self.context.is_in_statement;
         if kinds.is_empty() || is_lazy && has_effect(&command.action) {
-            return unmodelled("CURSOR / PROCEDURE … FOR … FOR UPDATE");
+            return unmodelled("PROCEDURE … FOR … IN SELECT … FOR UPDATE");
         }
         let opened = match self.opened(cursor.number) {
             Ok(opened) => opened,
@@ -82,9 +80,9 @@ impl Builder<'_> {
                 self.opened(cursor.number)?
             }
         };
-        if cursor.is_declared {
+        if !self.is_postgres() {
             let is_open = Expr::Apply(Op::Not, vec![opened.is_closed()]);
-            self.refuse_if(is_open, Refusal::unmodelled("OPEN … OPEN"));
+            self.refuse_if(is_open, Refusal::unmodelled("OPEN …; OPEN"));
         }
         self.send(command, &kinds.repeat(MAX_TURNS), opened.cells)?;
         let too_many = Refusal::new(
@@ -115,8 +113,7 @@ impl Builder<'_> {
             return Err(uneven_into(slots.len(), opened.labels.len()));
         }
         self.refuse_if(opened.is_closed(), Refusal::unmodelled("CLOSE … FETCH"));
-        let rows = || Expr::Variable(opened.rows);
-        let is_over = test(Op::Ge, opened.fetched, rows());
+        let is_over = test(Op::Ge, opened.fetched, Expr::Variable(opened.rows));
         if let Some(label) = label {
             // After its last turn the variables keep that row. Without any turn they become NULL.
             let goes_on = self.unless(is_over);
@@ -125,8 +122,6 @@ impl Builder<'_> {
             self.land(&[had_rows]);
             self.leave(label)?;
             self.land(&[goes_on]);
-        } else if self.is_postgres() {
-            self.count(Expr::Apply(Op::Case, vec![is_over, number(0), number(1)]))?;
         } else if self.catches().iter().any(|(condition, ..)| condition.rank == ANY_WARNING) {
             // Here the missing row is an error, which that handler does not get.
             return unmodelled("FETCH + SQLWARNING");

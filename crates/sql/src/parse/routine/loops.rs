@@ -1,8 +1,9 @@
 //! Reads each kind of loop as blocks around a [`Statement::Repeat`], and lays out its turns one after another.
 
-use super::super::lexer::{Lexeme, after};
+use super::super::lexer::{Lexeme, after, spelled};
 use super::super::tree::{Engine, Refusal, Step};
 use super::builder::Builder;
+use super::condition::NULL_NOT_ALLOWED;
 use super::cursors::Cursor;
 use super::phrase::{
     Phrase, begins, cut, eat, expect, find, mentions, path, unexpected, until, variable, written,
@@ -101,7 +102,7 @@ impl Reader<'_> {
         }))
     }
 
-    /// Reads what a `FOR` goes through: numbers, the rows of a query, or those of a cursor.
+    /// Reads what a `FOR` goes through: numbers, or the rows of a query.
     fn range(&mut self, label: &str) -> Read<Head> {
         let (line, mut head) = (self.line(), Head::default());
         let into = targets(&mut self.rest)?;
@@ -113,10 +114,17 @@ impl Reader<'_> {
                 return unmodelled(format!("FOR {name} IN … .. … BY"));
             }
             // The bounds are computed once, and the body cannot change the count.
-            let [next, end] = ["next", "last"].map(|role| format!("({role} {name})"));
+            let [next, end] = ["next", "last"].map(|role| format!("({role} of {label})"));
             head.declarations.extend(declared(&next, "INT", first.to_vec(), line));
             head.declarations.extend(declared(&end, "INT", last.to_vec(), line));
             let [now, end] = [&next, &end].map(|name| [variable(name, &source[0])]);
+            let lacks_bound = written("{} IS NULL OR {} IS NULL", &[&now, &end], line);
+            let fail = at(line, [Statement::Raise(Some(NULL_NOT_ALLOWED.to_owned()))]);
+            head.declarations.push(Statement::If(
+                vec![(lacks_bound, fail)],
+                Vec::new(),
+                Vec::new(),
+            ));
             let test = written(&format!("{{}} {order} {{}}"), &[&now, &end], line);
             head.tests.push(leave_unless(&test, label, line));
             let step = Statement::Assign(next, written(&format!("{{}} {sign} 1"), &[&now], line));
@@ -125,28 +133,15 @@ impl Reader<'_> {
             head.turn.counter = Some(name.clone());
             return Ok(head);
         }
-        let mut cursor = match after(source, "(").and_then(|inner| cut(inner, ")")) {
-            Some((query, [])) => self.cursor(&into[0], query, false),
-            _ if begins(source, "SELECT WITH INSERT UPDATE DELETE") => {
-                self.cursor(&into[0], source, false)
-            }
-            _ => self.declared_cursor(source)?,
+        let query = match after(source, "(").and_then(|inner| cut(inner, ")")) {
+            Some((query, [])) => query,
+            _ if begins(source, "SELECT WITH INSERT UPDATE DELETE") => source,
+            _ => return unmodelled(format!("FOR {} IN {}", into[0], spelled(source))),
         };
-        if cursor.is_declared {
-            // Such a loop declares its own record.
-            let record = Statement::Declare(into[0].clone(), written("RECORD", &[], line));
-            head.declarations.extend((!self.declares(&into[0])).then_some(record));
-            head.closing.push(Statement::Close(cursor.number));
-        }
-        cursor.name.clone_from(&into[0]);
+        let cursor = self.cursor(&into[0], query);
         head.tests.push(Statement::Fetch(cursor.number, into, Some(label.to_owned())));
         head.declarations.push(Statement::Open(cursor));
         Ok(head)
-    }
-
-    /// Tells whether the routine declares a record of this name.
-    fn declares(&self, name: &str) -> bool {
-        self.whole.windows(2).any(|pair| pair[0].is(name) && pair[1].is("RECORD"))
     }
 
     /// Reads `LEAVE` and `ITERATE`, or `EXIT` and `CONTINUE` with their `WHEN`.
@@ -166,7 +161,7 @@ impl Reader<'_> {
             return refuse(
                 "`{}` fits no loop or block around this line. Check its label.",
                 "这一行外面没有与 `{}` 对应的循环或块。请检查标签。",
-                &[&super::spelled(sentence)],
+                &[&spelled(sentence)],
             );
         };
         let (label, mut statements) = (&self.scopes[place].label, Vec::new());
@@ -184,22 +179,19 @@ impl Reader<'_> {
         })
     }
 
-    /// Notes a cursor's query. That of a `FOR` is not `is_declared`.
-    pub(super) fn cursor(&mut self, name: &str, query: Phrase, is_declared: bool) -> Cursor {
+    /// Notes the query of a cursor or a `FOR`.
+    pub(super) fn cursor(&mut self, name: &str, query: Phrase) -> Cursor {
         let (number, name) = (self.cursors.len(), name.to_owned());
-        self.cursors.push(Cursor { number, name, query: query.to_vec(), is_declared });
+        self.cursors.push(Cursor { number, name, query: query.to_vec() });
         self.cursors[number].clone()
     }
 
     pub(super) fn declared_cursor(&self, name: Phrase) -> Read<Cursor> {
-        let is_meant = |cursor: &&Cursor| {
-            cursor.is_declared
-                && matches!(name, [name] if name.text.eq_ignore_ascii_case(&cursor.name))
-        };
+        let is_meant = |cursor: &&Cursor| matches!(name, [name] if name.text.eq_ignore_ascii_case(&cursor.name));
         match self.cursors.iter().rfind(is_meant) {
             Some(cursor) => Ok(cursor.clone()),
             None if name.is_empty() => unexpected(self.rest),
-            None => unmodelled(super::spelled(name)),
+            None => unmodelled(spelled(name)),
         }
     }
 }

@@ -166,7 +166,7 @@ impl<'l> Reader<'l> {
         } else if begins(self.rest, departures) {
             let sentence = self.sentence();
             return self.departure(sentence);
-        } else if begins(self.rest, "OPEN FETCH CLOSE") {
+        } else if self.engine == Engine::MySql && begins(self.rest, "OPEN FETCH CLOSE") {
             return self.use_of_cursor().map(|statement| vec![statement]);
         } else if begins(self.rest, "BEGIN DECLARE") {
             self.block(label)?
@@ -244,8 +244,8 @@ impl<'l> Reader<'l> {
     fn declaration(&mut self) -> Read<Vec<Statement>> {
         let mut rest = self.sentence();
         let names = targets(&mut rest)?;
-        if eat(&mut rest, "CURSOR FOR") || eat(&mut rest, "CURSOR IS") {
-            self.cursor(&names[0], rest, true);
+        if self.engine == Engine::MySql && eat(&mut rest, "CURSOR FOR") {
+            self.cursor(&names[0], rest);
             return Ok(Vec::new());
         }
         eat(&mut rest, "CONSTANT");

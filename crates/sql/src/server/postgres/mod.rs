@@ -255,7 +255,9 @@ impl<'a> Run<'a> {
                 if self.running().written.contains(&key) {
                     return fail(Fault::UpsertedTwice, "");
                 }
-                self.lock_row(&key, Strength::NoKeyUpdate)?;
+                // The columns that it sets decide, whatever their values: `ExecUpdateLockMode`.
+                let is_set = |column| conflict.set.iter().any(|(set, _)| *set == column);
+                self.lock_row(&key, self.strength_to_change(table, &is_set))?;
             }
             let own = self.own();
             let is_unseen =
