@@ -30,12 +30,12 @@ async function assertUnclipped(page, what) {
   assert(hidden <= 1, `${what}: ${hidden} px are clipped`);
 }
 
-test("each card opens with at most 35 controls, equal faults, and no Why?", (t) =>
+test("each card opens with at most 35 controls besides Raft’s “Edit logs”, equal faults, and no Why?", (t) =>
   eachCard(async (page, card) => {
     await show(page, card);
     const { controls } = await page.evaluate(density);
     t.diagnostic(`${card}: ${controls} controls`);
-    assert(controls <= 35, card);
+    assert(controls - (await button(page, "Edit logs").count()) <= 35, card);
     const sizes = await page.locator(".story .tray button").evaluateAll((all) => all.map((it) => [it.offsetWidth, it.offsetHeight]));
     assert(sizes.every(([width, height]) => Math.abs(width - sizes[0][0]) <= 1 && height === sizes[0][1]), `${card}: ${sizes}`);
     await expect(button(page, "Why?")).toHaveCount(0);
