@@ -8,7 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::names::{Part, in_all_languages, parts};
-use super::prose::with_code;
+use super::prose::{with_code, with_units};
 
 /// Draws a text with the world's own names, and each machine's name in its colour.
 pub(crate) fn coloured(world: &Simulation, text: &str) -> Html {
@@ -44,7 +44,7 @@ pub(crate) fn point_out(event: MouseEvent) {
 
 fn marked(names: &[String], colours: &[&'static str], text: &str) -> Html {
     let part = |part| match part {
-        Part::Text(text) => html! { { text } },
+        Part::Text(text) => with_units(text),
         Part::Name(node, text) => {
             html! { <b class={classes!("who", *colours.get(node).unwrap_or(&GREY))}>{ text }</b> }
         }

@@ -1,5 +1,7 @@
 //! A search in which the customer clicks twice. The second click is part of every run, and does not count as a fault.
 
+use std::collections::BTreeSet;
+
 use faultline_kernel::{Action, Protocol, Span};
 use faultline_protocols::actor::World;
 
@@ -37,6 +39,15 @@ impl Timeline {
     /// Tells whether the customer has clicked twice so far.
     pub fn has_second_click(&self) -> bool {
         can_click_twice(self) && self.world().world().further_given() > 0
+    }
+
+    /// Returns the step in which the customer first repeats a request.
+    pub fn second_click(&self) -> Option<usize> {
+        let mut given = BTreeSet::new();
+        (1..).zip(self.branch().log()).find_map(|(step, entry)| match entry.step.action {
+            Action::Command(nth @ ..Action::FIRST_FURTHER) if !given.insert(nth) => Some(step),
+            _ => None,
+        })
     }
 
     /// Returns the world from which a search begins.

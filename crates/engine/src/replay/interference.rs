@@ -74,6 +74,12 @@ impl Interference {
         matches!(self.action(), Some(Action::Command(_)))
     }
 
+    /// Tells whether this is a second click: a request of the workload that an `earlier` entry has already made.
+    pub fn repeats(&self, earlier: &[Interference]) -> bool {
+        matches!(self.action(), Some(Action::Command(..Action::FIRST_FURTHER)))
+            && earlier.iter().any(|entry| entry.instructions == self.instructions)
+    }
+
     /// Returns whether this undoes a fault.
     pub fn is_repair(&self) -> bool {
         self.instructions[0].is_harmless()

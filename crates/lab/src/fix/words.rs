@@ -1,10 +1,10 @@
 //! A verdict in words. In a lesson, they refer to its goal and its run.
 
+use faultline_engine::RunFault;
 use faultline_engine::explain::weak_spots::SpotFault;
 use faultline_engine::fix::{FurtherSearch, Grade, Ruling};
 use faultline_engine::run::is_precursor;
 use faultline_engine::words::{Lang, Text, fix as lesson, narrate, say};
-use faultline_engine::{RunFault, Timeline};
 use faultline_kernel::Action;
 
 use super::judge::{FixContext, HarmUnderFix, HarmWeight};
@@ -49,7 +49,7 @@ pub(super) fn headline(
             _ => lesson::headline(lang, ruling),
         };
     };
-    let (damage, cause) = (damage(lang, harm), cause(lang, &harm.run));
+    let (damage, cause) = (damage(lang, harm), cause(lang, harm));
     match (harm.weight, harm.caveat, cause) {
         (HarmWeight::Refutes, ..) if context.is_in_lesson => lesson::headline(lang, ruling),
         (HarmWeight::Refutes, Some(caveat), _)
@@ -155,7 +155,7 @@ pub(super) fn remains(
     ruling: &Ruling,
     harm: &HarmUnderFix,
 ) -> String {
-    match cause(lang, &harm.run) {
+    match cause(lang, harm) {
         _ if ruling.breach().is_some() => String::new(),
         // The headline has named the limit.
         Some(cause) if context.is_of_draft => {
@@ -172,16 +172,18 @@ fn damage(lang: Lang, harm: &HarmUnderFix) -> &'static str {
 /// Names a harm, its mistake and its faults: `order charged twice (stale lock holder; a pause of 40 s)`.
 fn described(lang: Lang, harm: &HarmUnderFix) -> String {
     let name = harm.mistake().map(|mistake| mistake.name().say(lang).to_owned());
-    let cause = cause(lang, &harm.run)
-        .unwrap_or_else(|| say(lang, "without any fault", "不需要任何故障", &[]));
+    let cause =
+        cause(lang, harm).unwrap_or_else(|| say(lang, "without any fault", "不需要任何故障", &[]));
     let origin =
         Vec::from_iter(name.into_iter().chain([cause])).join(Text::new("; ", "；").say(lang));
     say(lang, "{} ({})", "{}（{}）", &[damage(lang, harm), &origin])
 }
 
-/// Names the faults of a run, and its second click. Returns `None` if it has neither.
-fn cause(lang: Lang, run: &Timeline) -> Option<String> {
-    // The run ends at its damage, so a fault that has not ended by then need not be permanent.
+/// Names the faults of a harm's run, and its second click. Returns `None` if it has neither.
+fn cause(lang: Lang, harm: &HarmUnderFix) -> Option<String> {
+    let run = &harm.run;
+    let names = narrate::spoken_names(lang, run.world());
+    // A run that breaks a safety law ends at its damage, so a fault that has not ended by then need not be permanent.
     let name = |fault: &RunFault| match (fault.kind(run), fault.action) {
         (SpotFault::DelayedMessage(_), _) if fault.lasts < Some(run.now()) => {
             named(lang, fault.kind(run))
@@ -190,12 +192,12 @@ fn cause(lang: Lang, run: &Timeline) -> Option<String> {
         (SpotFault::Mine, Action::Delay(..)) => say(lang, "a slow wire", "链路变慢", &[]),
         (SpotFault::Mine, _) => say(lang, "a wrong clock", "时钟不准", &[]),
         (kind @ (SpotFault::Pause(_) | SpotFault::CutOff(_)), _) => named(lang, kind),
-        (SpotFault::Crash(_) | SpotFault::CrashForGood, _) => say(
-            lang,
-            "a crash of {}",
-            "{} 崩溃",
-            &[&narrate::spoken_names(lang, run.world())[fault.victim.index()]],
-        ),
+        (SpotFault::CrashForGood, _) if harm.breach.law.is_of_the_end => {
+            say(lang, "{} down for good", "{} 一直宕机", &[&names[fault.victim.index()]])
+        }
+        (SpotFault::Crash(_) | SpotFault::CrashForGood, _) => {
+            say(lang, "a crash of {}", "{} 崩溃", &[&names[fault.victim.index()]])
+        }
         (other, _) => kind(other).say(lang).into(),
     };
     let mut causes: Vec<String> = RunFault::all(run).iter().map(name).collect();

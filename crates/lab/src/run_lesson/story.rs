@@ -10,6 +10,7 @@ use faultline_pictures::key_moments::{KeyKind, KeyMoment};
 
 const NEXT: Text = Text::new("Next: {}", "接下来：{}");
 const TAKES_LOCK: Text = Text::new("{} takes the lock.", "{} 拿到了锁。");
+const SECOND_CLICK: Text = Text::new("The customer clicks a second time.", "用户又点了一次。");
 const HERE_IS_HOW: Text = Text::new("Here is how.", "来看经过。");
 
 /// A slide's words, and the step that its picture shows.
@@ -50,6 +51,13 @@ pub(super) fn beats(
                 beats.push(Beat { is_fault, ..Beat::new(told.step, sentence) });
             }
         }
+    }
+    // Why? takes requests for granted, but an audience does not expect the same one twice.
+    if let Some(click) = run.second_click().filter(|click| *click < damage)
+        && beats.iter().all(|beat| beat.step != click)
+    {
+        let place = beats.partition_point(|beat| beat.step < click);
+        beats.insert(place, Beat::new(click, SECOND_CLICK.say(lang)));
     }
     // Another law may break first, and the picture would show it.
     let shown = run.first_damage(damage).map_or(damage, |(_, step)| step.min(damage));

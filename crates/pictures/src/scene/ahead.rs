@@ -11,7 +11,6 @@ use super::arrows::{door, route};
 use super::labels::{Label, Rect};
 use super::route::Route;
 use super::space::HANDLE;
-use super::track::duration;
 use super::wording::{ARRIVES_IN, MESSAGE};
 
 /// Placeholders: node, title, name in scripts, time left.
@@ -133,7 +132,7 @@ fn running(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
     plan.nodes().flat_map(move |node| {
         let up = world.health(node) == Some(faultline_protocols::simulation::Health::Up);
         world.timers(node).into_iter().map(move |timer| {
-            let left = duration(timer.remaining);
+            let left = plan.duration(timer.remaining);
             let title = plan.phrase(&timer.title);
             TimerTick {
                 node,
@@ -183,7 +182,7 @@ fn flight(plan: &Plan<'_>, view: FlightView, number: u32, x: f64, nth: usize) ->
     let (start, here) = (plan.track.x(line.sent as usize), plan.track.end());
     let part = if x > start { (here - start) / (x - start) } else { 1.0 };
     let said = [plan.name(view.at.from), plan.name(view.at.to), &view.text];
-    let left = fill(ARRIVES_IN.say(plan.lang), &[&duration(view.remaining)]);
+    let left = fill(ARRIVES_IN.say(plan.lang), &[&plan.duration(view.remaining)]);
     let may_wait = nth < DETAILED && view.remaining.is_zero();
     let door = may_wait.then(|| door(plan, line, plan.position)).flatten();
     let is_at_cut = plan.world.cuts().contains(&(line.from, line.to));

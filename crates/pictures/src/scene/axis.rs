@@ -6,7 +6,7 @@ use faultline_kernel::Span;
 use faultline_protocols::ledger::Law;
 
 use super::labels::{Face, LINE, Label, Placer, Rect, width};
-use super::track::{LONG, clock, duration, is_busy};
+use super::track::{LONG, clock, is_busy};
 use super::wording::{LAW_BROKEN, STEP_AT};
 use super::{KeyBadge, Plan};
 
@@ -89,7 +89,8 @@ pub(super) fn ticks(plan: &Plan<'_>) -> (Vec<Tick>, Vec<Break>) {
                 || is_busy(plan.index.posting_changes(), before, step);
             let is_opaque = hides_bars && !plan.frame.is_strip
                 || is_busy(plan.index.health_changes(), before, step);
-            let text = || fill(FOLDED.say(plan.lang), &[&duration(waited), &hidden.to_string()]);
+            let text =
+                || fill(FOLDED.say(plan.lang), &[&plan.duration(waited), &hidden.to_string()]);
             let is_repeat = (before + 1..step).all(|step| track.repeats.has(step));
             let label = (hidden >= MANY && w >= 32.0 && !is_repeat && !plan.frame.is_strip)
                 .then(|| write(&text(), x, 8.0))
@@ -127,7 +128,7 @@ const MARKED: [Span; 5] = [Span::ms(10), Span::ms(100), Span::s(1), Span::s(10),
 pub(super) fn moments(plan: &Plan<'_>) -> Vec<Moment> {
     let mut placer = Placer::default();
     let moment = |span: Span| {
-        let text = format!("+{}", duration(span));
+        let text = format!("+{}", plan.duration(span));
         let x = plan.ahead.x(span);
         let w = width(&text, Face::Sans) + 4.0;
         let room = Rect::around((x, plan.frame.axis + BELOW), w, LINE);

@@ -12,7 +12,6 @@ use faultline_protocols::simulation::{Event, StepRecord};
 
 use super::labels::Label;
 use super::lanes::factor;
-use super::track::duration;
 use super::wording::STEP_AT;
 use super::{Arrow, Flight, Plan, Rank};
 
@@ -249,7 +248,7 @@ fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
         Action::Pause(node) => fault(MarkKind::Pause, node, PAUSE.say(plan.lang).into()),
         Action::Resume(node) => fault(MarkKind::Start, node, RESUME.say(plan.lang).into()),
         Action::Jump(node, jump) => {
-            fault(MarkKind::Clock, node, fill(CLOCK.say(plan.lang), &[&jump_text(jump)]))
+            fault(MarkKind::Clock, node, fill(CLOCK.say(plan.lang), &[&jump_text(plan, jump)]))
         }
         Action::Skew(node, rate) => {
             fault(MarkKind::Clock, node, fill(CLOCK_SKEW.say(plan.lang), &[&factor(rate)]))
@@ -270,7 +269,7 @@ fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
             fault(MarkKind::Link, at.from, said)
         }
         Action::Delay(at, by) => {
-            let said = fill(DELAYED.say(plan.lang), &[&duration(by)]);
+            let said = fill(DELAYED.say(plan.lang), &[&plan.duration(by)]);
             Some((MarkKind::Message, Err(at), Some(said)))
         }
         Action::Duplicate(at) => {
@@ -280,12 +279,12 @@ fn of_the_action(plan: &Plan<'_>, record: &StepRecord) -> Option<MarkContent> {
 }
 
 /// Formats a clock jump, such as `+10 s`.
-pub(super) fn jump_text(jump: Jump) -> String {
+fn jump_text(plan: &Plan<'_>, jump: Jump) -> String {
     let (sign, span): (_, Span) = match jump {
         Jump::Forward(span) => ('+', span),
         Jump::Back(span) => ('−', span),
     };
-    format!("{sign}{}", duration(span))
+    format!("{sign}{}", plan.duration(span))
 }
 
 /// Joins the labels of a step's events. Returns `None` if there are no events.

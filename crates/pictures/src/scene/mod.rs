@@ -59,7 +59,7 @@ pub use route::{Point, Route};
 pub use scale::Scale;
 pub use space::HANDLE;
 pub use story::Focus;
-pub use track::{Ahead, Track, duration, moment};
+pub use track::{Ahead, Track, duration};
 pub use track::{Zoom, clock};
 
 use faultline_engine::Timeline;

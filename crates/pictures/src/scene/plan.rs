@@ -15,7 +15,6 @@ use super::causes::Causes;
 use super::causes::viewpoint::Viewer;
 use super::labels::Rect;
 use super::lettering::FEW_MESSAGES;
-use super::track::seconds;
 use super::{
     Ahead, Focus, Frame, GREY, Lettering, Rank, Sight, Track, claims, clock, duration, palette,
 };
@@ -195,10 +194,8 @@ impl<'a> Plan<'a> {
         self.names.get(node.index()).map_or("?", String::as_str)
     }
 
-    /// Formats a duration, with seconds written as on the page's clock.
     pub(super) fn duration(&self, span: Span) -> String {
-        let text = duration(span);
-        text.strip_suffix(" s").map(|number| seconds(self.lang, number)).unwrap_or(text)
+        duration(self.lang, span)
     }
 
     pub(super) fn now(&self) -> String {

@@ -7,7 +7,6 @@ use faultline_kernel::{Action, sorted};
 
 use super::labels::{Face, LINE, Label, Rect, width};
 use super::marks::CRASH;
-use super::track::duration;
 use super::{Flag, Mark, MarkKind, Plan};
 use crate::faults::ShownFault;
 
@@ -170,9 +169,11 @@ fn wording(plan: &Plan<'_>, mark: &Mark) -> Option<(Priority, [String; 2])> {
         Action::Duplicate(at) => (wire(at.from, at.to), word.to_owned()),
         Action::Delay(at, by) if at.is_every() => {
             let what = if by.is_zero() { FAST } else { SLOW };
-            (wire(at.from, at.to), fill(what.say(lang), &[duration(by)]))
+            (wire(at.from, at.to), fill(what.say(lang), &[plan.duration(by)]))
         }
-        Action::Delay(at, by) => (wire(at.from, at.to), fill(DELAYED.say(lang), &[duration(by)])),
+        Action::Delay(at, by) => {
+            (wire(at.from, at.to), fill(DELAYED.say(lang), &[plan.duration(by)]))
+        }
         _ if mark.kind == MarkKind::Crash => (node()?, CRASH.say(plan.lang).to_owned()),
         _ => (node()?, word.to_owned()),
     };

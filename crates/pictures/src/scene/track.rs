@@ -4,7 +4,6 @@
 //! all alike. Beyond it the axis is logarithmic: the next ten milliseconds matter as much as the next ten seconds.
 
 use faultline_engine::Index;
-use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::Span;
 
@@ -257,15 +256,18 @@ pub(super) fn rounded(us: f64) -> Span {
     Span::us(((us / unit).round() * unit) as u64)
 }
 
+const SECOND: Text = Text::new("s", "秒");
+
 /// Formats a duration with at most three significant digits: `24.9 s`.
-pub fn duration(span: Span) -> String {
+pub fn duration(lang: Lang, span: Span) -> String {
     let us = span.as_us();
+    let second = SECOND.say(lang);
     let (unit, name) = match us {
-        0 => return "0 s".into(),
+        0 => (1_000_000, second),
         1..1_000 => return format!("{us} µs"),
         1_000..1_000_000 => (1_000, "ms"),
-        1_000_000..120_000_000 => (1_000_000, "s"),
-        120_000_000..600_000_000 if !us.is_multiple_of(60_000_000) => (1_000_000, "s"),
+        1_000_000..120_000_000 => (1_000_000, second),
+        120_000_000..600_000_000 if !us.is_multiple_of(60_000_000) => (1_000_000, second),
         120_000_000..7_200_000_000 => (60_000_000, "min"),
         _ => (3_600_000_000, "h"),
     };
@@ -283,22 +285,7 @@ pub fn clock(lang: Lang, time: Span) -> String {
         return narrate::span(lang, time);
     }
     let ms = time.as_us() / 1_000;
-    seconds(lang, &format!("{}.{:03}", ms / 1_000, ms % 1_000))
-}
-
-pub(super) fn seconds(lang: Lang, number: &str) -> String {
-    fill(Text::new("{} s", "{} 秒").say(lang), &[number])
-}
-
-/// Formats a time as `125.678 s`, or from ten minutes on as `12:05.678` or `24:04:08`.
-pub fn moment(time: Span) -> String {
-    let ms = time.as_us() / 1_000;
-    let (minutes, s, ms) = (ms / 60_000, ms / 1_000 % 60, ms % 1_000);
-    match minutes {
-        0..10 => format!("{}.{ms:03} s", minutes * 60 + s),
-        10..100 => format!("{minutes}:{s:02}.{ms:03}"),
-        _ => format!("{}:{:02}:{s:02}", minutes / 60, minutes % 60),
-    }
+    format!("{}.{:03} {}", ms / 1_000, ms % 1_000, SECOND.say(lang))
 }
 
 #[cfg(test)]
@@ -316,11 +303,9 @@ mod tests {
             (Span::ms(160_015), "160 s"),
             (Span::s(600), "10 min"),
         ] {
-            assert_eq!(duration(span), text);
+            assert_eq!(duration(Lang::En, span), text);
         }
-        assert_eq!(moment(Span::ms(12_345)), "12.345 s");
-        assert_eq!(moment(Span::ms(125_678)), "125.678 s");
-        assert_eq!(moment(Span::ms(725_678)), "12:05.678");
+        assert_eq!(duration(Lang::Zh, Span::ms(24_912)), "24.9 秒");
     }
 
     #[test]

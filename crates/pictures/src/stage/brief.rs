@@ -1,5 +1,7 @@
 //! Shows less when room is short: the cards get lower, and each keeps what matters most at the moment.
 
+use std::slice::from_ref;
+
 use faultline_engine::words::stage as words;
 use faultline_kernel::sorted;
 use faultline_protocols::card::{Item, Machine, Slip, Stamp};
@@ -95,13 +97,20 @@ impl Column<'_> {
             left -= if fits { height } else { 0.0 };
             fits
         });
+        let mut pieces = pieces.to_vec();
+        if let Some(&nth) = order.first()
+            && let Some(counted) = self.counted(&pieces, nth, &order)
+            && self.whole_height(from_ref(&counted)) <= self.whole_height(&pieces[nth..=nth])
+        {
+            pieces[nth] = counted;
+        }
         self.pen.shapes.truncate(first);
         self.y = top;
         let kept = (0..pieces.len()).filter(|nth| order.contains(nth));
         let mut height = kept.map(|nth| self.pieces(&pieces[nth..=nth])).sum();
         let mut shown = order.len();
         if let Some(nth) = foremost.filter(|_| shown == 0) {
-            height = self.gist(&pieces[nth], matches!(self.rank(pieces, nth), 1 | 2), room);
+            height = self.gist(&pieces[nth], matches!(self.rank(&pieces, nth), 1 | 2), room);
             shown = usize::from(height > 0.0);
         }
         if shown < pieces.len() {
@@ -111,6 +120,21 @@ impl Column<'_> {
         }
         self.pen.spoken.truncate(spoken);
         height
+    }
+
+    /// Lets the `nth` piece, if it is a wrong slip, stand for the equal slips that are not `kept`: `-100.00 ×2`.
+    fn counted(&self, pieces: &[Piece], nth: usize, kept: &[usize]) -> Option<Piece> {
+        let Piece::Item(Item::Slip(slip)) = &pieces[nth] else { return None };
+        let is_equal = |piece: &Piece| {
+            matches!(piece, Piece::Item(Item::Slip(Slip { label, value, stamp: Stamp::Done | Stamp::Wrong, .. }))
+            if *label == slip.label && *value == slip.value)
+        };
+        let hidden =
+            (0..pieces.len()).filter(|at| !kept.contains(at) && is_equal(&pieces[*at])).count();
+        (slip.stamp == Stamp::Wrong && hidden > 0).then(|| {
+            let value = format!("{} ×{}", self.said(&slip.value), hidden + 1);
+            Piece::Item(Slip::new(slip.label.clone(), value, slip.stamp).into())
+        })
     }
 
     /// Writes a piece for which there is no room as bare words, and returns their height. If even its label and its value

@@ -257,7 +257,7 @@ impl Painter<'_> {
                 (one, value)
             }
             (.., Some((timer, _))) => {
-                let left = countdown(timer.remaining.minus(self.passed));
+                let left = countdown(self.lang, timer.remaining.minus(self.passed));
                 (
                     format!("{} · {left}", self.survey.said(&timer.title)),
                     fill(words::WAITS.say(self.lang), &[left]),
@@ -318,15 +318,17 @@ impl Painter<'_> {
             Some((self.moment.time + self.passed).minus(*since)).filter(|it| it.as_ms() > 0);
         match health {
             Health::Up => {}
-            Health::Paused => {
-                tags.push((Icon::PAUSE, words::PAUSED, paused.map(countdown).unwrap_or_default()))
-            }
+            Health::Paused => tags.push((
+                Icon::PAUSE,
+                words::PAUSED,
+                paused.map(|left| countdown(self.lang, left)).unwrap_or_default(),
+            )),
             Health::Down => tags.push((Icon::POWER, words::CRASHED, String::new())),
         }
         if clock.set_ms != 0 {
             let (sign, by) =
                 (if clock.set_ms > 0 { '+' } else { '−' }, Span::ms(clock.set_ms.unsigned_abs()));
-            tags.push((Icon::CLOCK, words::CLOCK, format!("{sign}{}", duration(by))));
+            tags.push((Icon::CLOCK, words::CLOCK, format!("{sign}{}", duration(self.lang, by))));
         }
         if clock.rate != Rate::TRUE {
             tags.push((

@@ -368,7 +368,7 @@ impl<'a> Column<'a> {
         let ignored = if slip.ignores_jumps { self.set_ms } else { 0 };
         let end = slip.left.map(|left| match self.time_of_day(left.as_ms() as i64 - ignored) {
             Some(time) => words::UNTIL.with([time.into()]),
-            None => words::LEFT.with([countdown(left.minus(self.passed)).into()]),
+            None => words::LEFT.with([countdown(self.survey.lang, left.minus(self.passed)).into()]),
         });
         let value = self.said(end.as_ref().unwrap_or(&slip.value));
         let h = self.pair(ink, (22.0, 5.0), &self.said(&slip.label), &value);

@@ -124,7 +124,12 @@ impl Column<'_> {
                     left,
                     survey.scales[self.node.index()].longest_lease,
                 );
-                self.pair("s-own", (indent.max(21.0), 0.0), ends.say(survey.lang), &countdown(left))
+                self.pair(
+                    "s-own",
+                    (indent.max(21.0), 0.0),
+                    ends.say(survey.lang),
+                    &countdown(survey.lang, left),
+                )
             }
             (None, Some(note)) => self.centred("s-own", plain(13.5), 0.0, &self.said(note)),
             (None, None) => 0.0,
@@ -189,7 +194,7 @@ impl Column<'_> {
     }
 
     fn left(&self, lock: &LockState) -> Option<String> {
-        lock.left.map(|left| countdown(left.minus(self.passed)))
+        lock.left.map(|left| countdown(self.survey.lang, left.minus(self.passed)))
     }
 
     fn dial(&mut self, lock: &LockState, centre: Point, radius: f64) {

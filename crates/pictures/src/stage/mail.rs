@@ -319,7 +319,7 @@ impl Envelope {
         match self.delivery {
             Delivery::Unread => Some(words::UNREAD.say(lang).to_owned()),
             _ if self.is_slow() => {
-                Some(fill(words::DUE_IN.say(lang), &[countdown(self.remaining)]))
+                Some(fill(words::DUE_IN.say(lang), &[countdown(lang, self.remaining)]))
             }
             _ => None,
         }

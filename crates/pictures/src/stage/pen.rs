@@ -1,11 +1,12 @@
 //! Shapes, and a pen that collects them. static/stage.css paints them by their classes.
 
+use faultline_engine::words::Lang;
 use faultline_kernel::Span;
 
 pub(super) use super::font::{Font, bold, plain};
 use super::{Icon, Layout};
 pub use crate::scene::Point;
-use crate::scene::digits::{decimal, tenths};
+use crate::scene::digits::tenths;
 use crate::scene::duration;
 use crate::scene::labels::Rect;
 
@@ -68,12 +69,13 @@ pub(super) fn shared(one: &Rect, other: &Rect) -> f64 {
 }
 
 /// Formats a countdown, with few enough digits to be read while it runs.
-pub(super) fn countdown(span: Span) -> String {
-    match span.as_ms() {
-        ms @ 0..1_000 => duration(Span::ms(ms)),
-        ms @ 1_000..10_000 => format!("{} s", decimal((ms as i64 + 50) / 100, 1)),
-        ms => duration(Span::s((ms + 500) / 1_000)),
-    }
+pub(super) fn countdown(lang: Lang, span: Span) -> String {
+    let rounded = match span.as_ms() {
+        ms @ 0..1_000 => Span::ms(ms),
+        ms @ 1_000..10_000 => Span::ms((ms + 50) / 100 * 100),
+        ms => Span::s((ms + 500) / 1_000),
+    };
+    duration(lang, rounded)
 }
 
 /// Formats points for an SVG path.

@@ -185,7 +185,7 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
         let [from, to] = [arrow.from, arrow.to].map(|node| &scene.lanes[node.index()].name);
         let left = fill(
             ARRIVES_IN.say(props.lang),
-            &[duration(run.index().time(arrow.step).minus(run.now()))],
+            &[duration(props.lang, run.index().time(arrow.step).minus(run.now()))],
         );
         let name = if arrow.fate == faultline_kernel::Fate::Handled {
             format!("{} · {left}", fill(MESSAGE.say(props.lang), &[from, to, &arrow.text]))
@@ -204,8 +204,9 @@ fn grips(scene: &Scene, props: &TimelineProps, pull: Option<DraggedMessage>) -> 
         let (x, y) = area.centre();
         let pull = pull.filter(|pull| pull.number == number);
         let by = pull.map_or(0.0, |pull| pull.by);
-        let later = pull
-            .map(|pull| fill(LATER_BY.say(props.lang), &[format!("+{}", duration(pull.delay()))]));
+        let later = pull.map(|pull| {
+            fill(LATER_BY.say(props.lang), &[format!("+{}", duration(props.lang, pull.delay()))])
+        });
         let later = later.map(|later| {
             Label::at(later, Face::Strong, (scene.frame.length() - x - by - 48.0).min(-48.0), -20.0)
         });

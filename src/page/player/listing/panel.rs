@@ -308,7 +308,7 @@ fn menu(lang: Lang, run: &Timeline, selected: &Selected, select: &Callback<LineI
             { coloured(world, &narrate::shown_names(lang, world)[node.index()]) }
             for (label, action, lasts) in faults {
                 <button type="button" onclick={on_click(PlayerMessage::Give(vec![Instruction::Do(action)], lasts))}>
-                    { fill(label.say(lang), &[duration(A_WHILE)]) }
+                    { fill(label.say(lang), &[duration(lang, A_WHILE)]) }
                 </button>
             }
             if sends { <button type="button" onclick={crash_early}>{ UNSENT.say(lang) }</button> }

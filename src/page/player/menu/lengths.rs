@@ -105,7 +105,7 @@ impl Timers {
                 <span class="lengths" role="group" aria-label={stage::HOW_LONG.say(lang)}>
                     for length in self.lengths() {
                         <button type="button" aria-pressed={(length == chosen).to_string()}
-                            onclick={choose.reform(move |_| length)}>{ duration(length) }</button>
+                            onclick={choose.reform(move |_| length)}>{ duration(lang, length) }</button>
                     }
                 </span>
                 <small class="outlasts" aria-live="polite">{ self.compared(lang, chosen) }</small>

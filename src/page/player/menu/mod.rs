@@ -138,7 +138,7 @@ impl FaultMenu<'_> {
                 let timed = MenuChoice {
                     message,
                     is_timed: true,
-                    ..self.choice(Icon::CLOCK, words::PAUSE_FOR, &duration(lasts), &[])
+                    ..self.choice(Icon::CLOCK, words::PAUSE_FOR, &duration(self.lang, lasts), &[])
                 };
                 let endless = self.awaits_pause().then(|| self.endless_pause(node));
                 [crash].into_iter().chain(endless).chain([timed]).collect()
@@ -203,7 +203,8 @@ impl FaultMenu<'_> {
         let run = self.run.look();
         let mut choices = self.for_timers(node, None);
         for (sign, jump) in [('+', Jump::Forward(JUMP)), ('−', Jump::Back(JUMP))] {
-            let text = fill(JUMP_BY.say(self.lang), &[format!("{sign}{}", duration(JUMP))]);
+            let text =
+                fill(JUMP_BY.say(self.lang), &[format!("{sign}{}", duration(self.lang, JUMP))]);
             choices.push(MenuChoice::new(Icon::CLOCK, text, &[Action::Jump(node, jump)]));
         }
         for (factor, permille) in [("2", 2_000), ("½", 500), ("1", 1_000)] {
@@ -301,7 +302,12 @@ impl FaultMenu<'_> {
         [
             MenuChoice {
                 is_timed: true,
-                ..self.choice(Icon::CLOCK, words::DELAY, &duration(by), &[Action::Delay(at, by)])
+                ..self.choice(
+                    Icon::CLOCK,
+                    words::DELAY,
+                    &duration(self.lang, by),
+                    &[Action::Delay(at, by)],
+                )
             },
             self.choice(Icon::CROSS, words::LOSE, "", &[Action::Drop(at)]),
             self.choice(Icon::COPY, words::DUPLICATE, "", &[Action::Duplicate(at)]),

@@ -72,7 +72,7 @@ fn a_low_card_keeps_its_damage_and_still_tells_screen_readers_everything() {
     let [whole, low] = [&whole, &low].map(|cards| cards.iter().find(is_bank).unwrap());
     let texts: Vec<_> = shapes(low).filter_map(ink).map(|(text, ..)| text).collect();
     assert!(texts.contains(&"charged twice") && texts.contains(&"order 42"), "{texts:?}");
-    assert!(!texts.contains(&"shop"), "{texts:?}");
+    assert!(texts.contains(&"-100.00 ×2") && !texts.contains(&"shop"), "{texts:?}");
     assert_eq!(low.spoken, whole.spoken);
 }
 

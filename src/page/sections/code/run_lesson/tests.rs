@@ -103,7 +103,9 @@ impl Talk {
             } else if !has_explained {
                 let mut told = why.sentences.iter();
                 let is_told = told.any(|told| told.step == step && told.text.contains(sentence));
-                assert!(is_told || slide.number() == 2 && step < why.sentences[0].step);
+                let is_early = slide.number() <= 2 + usize::from(self.run.has_second_click())
+                    && step < why.sentences[0].step;
+                assert!(is_told || is_early || self.run.second_click() == Some(step));
                 assert_eq!(slide.timeline().fingerprint(), self.run.until(step).fingerprint());
             }
         });
@@ -232,6 +234,13 @@ fn a_fault_that_does_the_damage_at_once_is_announced_by_the_question() {
     let talk = Talk::checked(Lang::En, &played(popped));
     assert!(talk.question().1.premise.own.starts_with("Next: worker-a crashes"), "{}", talk.text);
     assert_eq!(talk.text.matches("worker-a crashes").count(), 1);
+}
+
+#[test]
+fn a_talk_tells_of_a_second_click() {
+    let twice = PAUSE.replace("\nplay 6", "\nat 10s submit order 42\nplay 6");
+    let tells = |script| lesson_of(&played(script), &[]).contains("clicks a second time");
+    assert!(tells(&twice) && !tells(PAUSE));
 }
 
 #[test]

@@ -208,6 +208,8 @@ fn a_finished_two_phase_commit_still_blocks_and_leads_on_to_paxos_commit() {
     let search = screen(&page).ending.search.as_ref().unwrap();
     let said = search.verdict.as_ref().unwrap().headline(Lang::En);
     assert_eq!(said, "The real protocol has this limit too: blocking.");
+    let remarks = search.verdict.as_ref().unwrap().remarks(Lang::En);
+    assert!(remarks.contains("With the coordinator down for good: "), "{remarks}");
     assert_eq!(search.next.as_ref().unwrap().entry.id, "paxos-commit");
     let run = search.verdict.as_ref().unwrap().run.clone().unwrap();
     press(&mut page, DraftMessage::Watch(run));

@@ -47,7 +47,9 @@ const MOST_DEPOSITS: usize = 3;
 pub(crate) fn faults(player: &Player, cx: &PageCx) -> Html {
     let (lang, run) = (cx.lang(), player.run(cx).look());
     let all = interference::list(&run, run.len());
-    let mut own: Vec<_> = all.iter().enumerate().filter(|(_, it)| !it.is_routine()).collect();
+    let is_own =
+        |(nth, made): &(usize, &Interference)| !made.is_routine() || made.repeats(&all[..*nth]);
+    let mut own: Vec<_> = all.iter().enumerate().filter(is_own).collect();
     // List only the latest deposits, so that they do not crowd out the faults.
     let is_deposit = |made: &Interference| made.action().and_then(Action::further).is_some();
     let older_deposits =
