@@ -180,3 +180,12 @@ for (const file of ["faultline-python_bg.wasm", "faultline-python.js"]) {
     await close();
   });
 }
+
+test("a script's second click is listed among the moves, and can be removed", async () => {
+  const { page, close } = await site.open({ reducedMotion: "reduce" });
+  await runScript(page, "run checkout/webhooks\nset attempts new-payment\nat 0s submit order 42\nat 1s submit order 42\nplay until quiet");
+  await expect(faults(page)).toHaveText([/^request: .*42/]);
+  await page.locator(".faults").getByRole("button", { name: /^Remove/ }).click();
+  await expect(faults(page)).toHaveCount(0);
+  await close();
+});

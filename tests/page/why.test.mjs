@@ -153,3 +153,12 @@ test("a worker explains a long run, also for its report", async () => {
   await expect(page.locator(".guilty .blamed")).toContainText("return balance");
   await close();
 });
+
+test("however narrow a sentence gets, a length of time keeps its unit", async () => {
+  const { page, close } = await explained();
+  const sentence = sentences(page).filter({ hasText: "40 s" }).first();
+  await sentence.evaluate((element) => (element.style.maxWidth = "1px"));
+  const lines = await sentence.getByText("40 s", { exact: true }).evaluate((element) => element.getClientRects().length);
+  assert.equal(lines, 1);
+  await close();
+});
