@@ -3,6 +3,7 @@
 use faultline_kernel::text::Lang;
 use faultline_sql::{Engine, Level, Next, read};
 
+use super::schemas::check;
 use super::search::verdict;
 use super::{A, Console};
 
@@ -98,6 +99,30 @@ fn the_rest_is_refused_by_name_and_line() {
     }
     let said = |text: &str, engine| read(text, engine).unwrap_err().say(Lang::En);
     assert!(said(WITHDRAW, Engine::MySql).contains("written for PostgreSQL"));
+}
+
+#[test]
+fn a_routine_cannot_be_called_after_its_drop() {
+    const F: &str =
+        "CREATE FUNCTION f(a INT) RETURNS void LANGUAGE sql AS $$ UPDATE t SET v = a $$";
+    const P: &str = "CREATE PROCEDURE f(a INT) UPDATE t SET v = a";
+    const DROPPED: &str = "2: `f` is called, but this statement may drop it";
+    check(Engine::Postgres, &format!("
+        {F}; DROP FUNCTION f | SELECT f(1000) | {DROPPED}
+        {F}; DROP FUNCTION f(integer) | SELECT 1; -- run: f(1000) | {DROPPED}
+        {F}; DROP ROUTINE IF EXISTS g(INT, INT), public.f(a INT) CASCADE | SELECT f(1000) | {DROPPED}
+        {F}; DROP FUNCTION f | DELETE FROM t | safe
+        {F}; DROP FUNCTION IF EXISTS f(INT, TEXT), g(INT) | SELECT f(1000) | rich
+        {F}; DROP FUNCTION f; {F} | SELECT f(1000) | rich"));
+    check(
+        Engine::MySql,
+        &format!(
+            "
+        {P}; DROP PROCEDURE IF EXISTS `f` | CALL f(1000) | {DROPPED}
+        {P}; DROP FUNCTION IF EXISTS f | CALL f(1000) | rich
+        DROP PROCEDURE IF EXISTS f; {P} | CALL f(1000) | rich"
+        ),
+    );
 }
 
 #[test]

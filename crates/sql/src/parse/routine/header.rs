@@ -206,6 +206,23 @@ impl<'l> Header<'l> {
         if rest.is_empty() { Ok(()) } else { unmodelled(spelled(&rest[..rest.len().min(2)])) }
     }
 
+    /// Tells whether a later statement may drop the routine. A type has several spellings, so types are only counted.
+    pub(super) fn may_be_dropped_by(&self, mut rest: Phrase) -> bool {
+        let own = if self.is_function { "DROP FUNCTION" } else { "DROP PROCEDURE" };
+        if !eat(&mut rest, own) && !eat(&mut rest, "DROP ROUTINE") {
+            return false;
+        }
+        eat(&mut rest, "IF EXISTS");
+        let inputs = |all: &[Parameter]| all.iter().filter(|it| it.is_input).count();
+        let fits = |listed: Vec<Parameter>| {
+            inputs(&listed) == inputs(&self.parameters) || listed.len() == self.parameters.len()
+        };
+        list(rest, ",").into_iter().any(|mut item| {
+            routine_name(&mut item).is_ok_and(|name| name == self.name)
+                && parameters(&mut item).map_or(true, fits)
+        })
+    }
+
     /// Makes the header of a trigger that has its body in itself.
     pub(super) fn of_trigger(name: &str, language: Language, body: Vec<Lexeme>) -> Self {
         let (name, returns_one) = (name.to_owned(), language != Language::MySql);

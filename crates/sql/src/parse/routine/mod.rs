@@ -220,10 +220,18 @@ impl<'l> Routines<'l> {
         let mut header = Header::read(definition, self.engine)
             .map_err(|refusal| refusal.at(definition[0].line))?;
         let place = |phrase: Phrase| self.setup.element_offset(&phrase[0]);
-        for statement in lexer::statements(self.setup) {
-            if place(statement) > place(definition) {
-                header.alter(statement).map_err(|refusal| refusal.at(statement[0].line))?;
+        let statements = lexer::statements(self.setup).into_iter();
+        for statement in statements.filter(|it| place(it) > place(definition)) {
+            // A trigger goes with its function, but has run for the rows above.
+            if !header.is_for_trigger && header.may_be_dropped_by(statement) {
+                return Err(Refusal::new(
+                    "`{}` is called, but this statement may drop it. Remove the statement, or move it above the definition.",
+                    "`{}` 会被调用，但这条语句可能会把它删除。请删掉这条语句，或把它移到定义之前。",
+                    &[header.title],
+                )
+                .at(statement[0].line));
             }
+            header.alter(statement).map_err(|refusal| refusal.at(statement[0].line))?;
         }
         Ok(Some(Routine { header, definition }))
     }
