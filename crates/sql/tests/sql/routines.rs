@@ -106,11 +106,18 @@ fn a_routine_cannot_be_called_after_its_drop() {
     const F: &str =
         "CREATE FUNCTION f(a INT) RETURNS void LANGUAGE sql AS $$ UPDATE t SET v = a $$";
     const P: &str = "CREATE PROCEDURE f(a INT) UPDATE t SET v = a";
+    const WITH_OUTPUT: &str =
+        "CREATE PROCEDURE f(a INT, OUT b INT) LANGUAGE plpgsql AS $$ BEGIN b := a; END $$";
+    const FIRED: &str = "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.v := 999; RETURN NEW; END $$; \
+        CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION f(); INSERT INTO t VALUES (2, 1)";
     const DROPPED: &str = "2: `f` is called, but this statement may drop it";
     check(Engine::Postgres, &format!("
         {F}; DROP FUNCTION f | SELECT f(1000) | {DROPPED}
         {F}; DROP FUNCTION f(integer) | SELECT 1; -- run: f(1000) | {DROPPED}
         {F}; DROP ROUTINE IF EXISTS g(INT, INT), public.f(a INT) CASCADE | SELECT f(1000) | {DROPPED}
+        {WITH_OUTPUT}; DROP PROCEDURE f(INT) | SELECT 1; -- run: f(1) | {DROPPED}
+        {WITH_OUTPUT}; DROP PROCEDURE f(INT, INT) | SELECT 1; -- run: f(1) | {DROPPED}
+        {FIRED}; DROP FUNCTION f CASCADE | UPDATE t SET v = v + 1 | rich
         {F}; DROP FUNCTION f | DELETE FROM t | safe
         {F}; DROP FUNCTION IF EXISTS f(INT, TEXT), g(INT) | SELECT f(1000) | rich
         {F}; DROP FUNCTION f; {F} | SELECT f(1000) | rich"));

@@ -206,7 +206,7 @@ impl<'l> Header<'l> {
         if rest.is_empty() { Ok(()) } else { unmodelled(spelled(&rest[..rest.len().min(2)])) }
     }
 
-    /// Tells whether a later statement may drop the routine. A type has several spellings, so types are only counted.
+    /// Tells whether a later statement may drop the routine. Parameters are only counted, as a type has several names.
     pub(super) fn may_be_dropped_by(&self, mut rest: Phrase) -> bool {
         let own = if self.is_function { "DROP FUNCTION" } else { "DROP PROCEDURE" };
         if !eat(&mut rest, own) && !eat(&mut rest, "DROP ROUTINE") {
@@ -214,6 +214,7 @@ impl<'l> Header<'l> {
         }
         eat(&mut rest, "IF EXISTS");
         let inputs = |all: &[Parameter]| all.iter().filter(|it| it.is_input).count();
+        // A procedure's outputs may be listed without `OUT`.
         let fits = |listed: Vec<Parameter>| {
             inputs(&listed) == inputs(&self.parameters) || listed.len() == self.parameters.len()
         };

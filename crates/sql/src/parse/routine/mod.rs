@@ -222,7 +222,7 @@ impl<'l> Routines<'l> {
         let place = |phrase: Phrase| self.setup.element_offset(&phrase[0]);
         let statements = lexer::statements(self.setup).into_iter();
         for statement in statements.filter(|it| place(it) > place(definition)) {
-            // A trigger goes with its function, but has run for the rows above.
+            // A trigger's function may be dropped after the setup's rows have fired it.
             if !header.is_for_trigger && header.may_be_dropped_by(statement) {
                 return Err(Refusal::new(
                     "`{}` is called, but this statement may drop it. Remove the statement, or move it above the definition.",
