@@ -78,6 +78,7 @@ mod typed;
 pub use client::{Call, Ending, Next};
 pub use client::{Check, Lookup, Trail};
 pub use parse::Marked;
+pub use parse::{Kind, Operation, operations};
 pub use parse::{read, read_setup, read_statement};
 pub use serial::{Anomaly, SerialOrders};
 pub use server::{Abort, Answer, Failure, OtherLock, RowView, Server, Session, TableView};

@@ -103,7 +103,9 @@ impl<'a> Terms<'a> {
         let needs_server = expr.any(&mut |part| {
             !matches!(
                 part,
-                Expr::Value(_) | Expr::Variable(_) | Expr::Apply(Op::Add | Op::Sub | Op::Mul, _)
+                Expr::Value(_)
+                    | Expr::Variable(_)
+                    | Expr::Apply(Op::Add | Op::Sub | Op::Mul | Op::Neg | Op::Fit(_), _)
             )
         });
         if needs_server {
@@ -117,6 +119,7 @@ impl<'a> Terms<'a> {
     fn assignment(&self, column: usize, to: &Expr) -> Option<String> {
         let own = Expr::Column(column);
         let (sign, value) = match to {
+            Expr::Apply(Op::Fit(_), sum) => return self.assignment(column, sum.first()?),
             Expr::Apply(op @ (Op::Add | Op::Sub), parts) if parts.len() == 2 && parts[0] == own => {
                 (if *op == Op::Add { "+=" } else { "-=" }, &parts[1])
             }

@@ -156,7 +156,7 @@ impl<'q> Body<'q> {
 pub(super) fn sort_key(key: &ast::OrderByExpr) -> Read<(&ast::Expr, bool)> {
     let ast::OrderByExpr {
         expr,
-        options: ast::OrderByOptions { sort, nulls_first: None },
+        options: ast::OrderByOptions { sort, nulls_first: _ },
         with_fill: None,
     } = key
     else {

@@ -4,10 +4,10 @@ use sqlparser::ast::{self, BinaryOperator as Binary};
 
 use super::dump::dumped_time;
 use super::interval::{Interval, unnested};
-use super::kind::{Kind, Typed, assigned, time};
+use super::kind::{Context, Kind, Typed, form_of, time};
 use super::lexer::Lexeme;
 use super::lower::Lower;
-use super::tree::{Datum, Engine, Expr, Op, Recipe, Refusal, Time, Timing, Type, YEARS};
+use super::tree::{Datum, Engine, Expr, Op, Recipe, Refusal, Time, Timing, YEARS};
 use super::uncomputed::check_typed_literal;
 use super::{Read, forbid, refuse, unmodelled};
 
@@ -37,7 +37,7 @@ pub(super) fn settle<'l>(
         all.pauses = all.pauses.saturating_add(program.timing.pauses);
     }
     let schema = recipe.schema_mut();
-    schema.timing = all;
+    schema.timing = Timing { is_local: schema.timing.is_local, ..all };
     if all.compares
         && lexemes.clone().any(|lexeme| NOW.iter().chain(&TODAY).any(|name| lexeme.is(name)))
     {
@@ -56,10 +56,6 @@ fn fixed_time(lexeme: &Lexeme) -> Option<(u32, String)> {
     Some((lexeme.line, time(seconds)? + fraction))
 }
 
-fn moved(time: Typed, Interval([months, seconds]): Interval) -> Read<Typed> {
-    Ok((Expr::Apply(Op::Shift, vec![assigned(time, Kind::Time)?, months, seconds]), Kind::Time))
-}
-
 fn is_text(expr: &ast::Expr, text: &str) -> bool {
     expr.to_string().trim_end_matches("::TEXT").eq_ignore_ascii_case(&format!("'{text}'"))
 }
@@ -72,13 +68,19 @@ impl Lower<'_> {
         arguments: &[&ast::Expr],
     ) -> Read<Option<Typed>> {
         Ok(Some(match (name, arguments) {
-            (_, [] | [ast::Expr::Value(_)]) if NOW.contains(&name) => self.value(Datum::Now)?,
-            (_, []) if TODAY.contains(&name) => self.value(Time::TODAY.datum())?,
-            ("date", [time]) => self.date(time)?,
+            // The digits of a second that are asked for make no difference.
+            (_, [ast::Expr::Value(_)])
+                if NOW.contains(&name)
+                    && let Some(form) =
+                        form_of(name, self.is_mysql().then_some(0)).or(form_of(name, Some(0))) =>
+            {
+                let has_digits = self.is_mysql() || self.names.is_setup || !form.ends_with(')');
+                forbid(&[(!has_digits, &format!("{name}(…)"))])?;
+                self.listed(form, &[])?
+            }
             ("date_trunc", [unit, time]) if is_text(unit, "day") => {
-                self.only_in(Engine::Postgres, "date_trunc()")?;
-                self.spell_type(time, "::timestamp");
-                self.date(time)?
+                let time = self.time(time)?;
+                self.applied("date_trunc('day', #)", vec![time])?
             }
             ("timezone", [zone, time]) => self.in_zone(time, zone)?,
             ("date_add" | "date_sub" | "adddate" | "subdate", [time, amount]) => {
@@ -88,14 +90,12 @@ impl Lower<'_> {
                     None if name.ends_with("date") => self.counted(amount, "DAY")?,
                     None => return Ok(None),
                 };
-                moved(
-                    self.expr(time)?,
-                    if name.contains("sub") { interval.negated() } else { interval },
-                )?
+                self.shift(time, if name.contains("sub") { interval.negated() } else { interval })?
             }
             ("timestampadd", [unit, count, time]) => {
                 self.only_in(Engine::MySql, "TIMESTAMPADD()")?;
-                moved(self.expr(time)?, self.counted(count, &unit.to_string())?)?
+                let interval = self.counted(count, &unit.to_string())?;
+                self.shift(time, interval)?
             }
             ("timestampdiff" | "datediff" | "unix_timestamp" | "age", _) => {
                 return refuse(
@@ -109,24 +109,17 @@ impl Lower<'_> {
         }))
     }
 
-    fn date(&mut self, time: &ast::Expr) -> Read<Typed> {
-        Ok((
-            Expr::Apply(Op::Cast(Type::Date), vec![assigned(self.expr(time)?, Kind::Time)?]),
-            Kind::Time,
-        ))
-    }
-
     pub(super) fn in_zone(&mut self, time: &ast::Expr, zone: &ast::Expr) -> Read<Typed> {
-        self.only_in(Engine::Postgres, "AT TIME ZONE")?;
         if !is_text(zone, "utc") {
             return unmodelled(format!("AT TIME ZONE {zone}"));
         }
-        Ok((assigned(self.expr(time)?, Kind::Time)?, Kind::Time))
+        self.call("# AT TIME ZONE 'UTC'", &[time])
     }
 
     /// Lowers `+` or `-`: of numbers, of a time and an interval, or of PostgreSQL's date and days.
-    pub(super) fn sum(&mut self, op: Op, left: &ast::Expr, right: &ast::Expr) -> Read<Typed> {
-        let signed = |interval: Interval| if op == Op::Sub { interval.negated() } else { interval };
+    pub(super) fn sum(&mut self, op: &Binary, left: &ast::Expr, right: &ast::Expr) -> Read<Typed> {
+        let signed =
+            |interval: Interval| if *op == Binary::Minus { interval.negated() } else { interval };
         let interval = self.interval(right);
         if interval.is_err()
             && let ast::Expr::Interval(vague) = right
@@ -137,43 +130,42 @@ impl Lower<'_> {
             return self.value(Time::VAGUE.datum());
         } else if let Some(interval) = interval? {
             return self.shift(left, signed(interval));
-        } else if op == Op::Add
+        } else if *op == Binary::Plus
             && let Some(interval) = self.interval(left)?
         {
             // MySQL would add the interval to the whole comparison that follows.
             forbid(&[(self.is_mysql(), "INTERVAL … + …")])?;
             return self.shift(right, interval);
         }
-        match (self.expr(left)?, self.expr(right)?) {
-            (date @ (_, Kind::Time), (days, Kind::Int))
-                if !self.is_mysql() && !self.is_timestamp(&date.0) =>
-            {
-                self.spell_type(left, "::date");
-                moved(date, signed(Interval::of(days, "day")?))
-            }
-            ((_, Kind::Time), _) => refuse(
-                "A time can only be moved by an interval here, as in `NOW() - INTERVAL '5' MINUTE`.",
-                "这里的时间只能加减 INTERVAL，例如 `NOW() - INTERVAL '5' MINUTE`。",
-                &[],
+        let sum = self.call(&format!("# {op} #"), &[left, right])?;
+        if sum.1 == Kind::Date {
+            self.spell_type(left, "::date");
+        }
+        Ok(sum)
+    }
+
+    /// Lowers a time that nothing beside it gives a type. A driver gives an argument one, but PostgreSQL no literal.
+    fn time(&mut self, time: &ast::Expr) -> Read<Typed> {
+        self.spell_type(time, "::timestamp");
+        let is_written = matches!(unnested(time), ast::Expr::Value(value) if !matches!(value.value, ast::Value::Placeholder(_)));
+        match self.expr(time)? {
+            _ if is_written && !self.is_mysql() => refuse(
+                "PostgreSQL cannot tell that {0} is a time here. Write `TIMESTAMP {0}`.",
+                "PostgreSQL 在这里无法确定 {0} 是时间。请写成 `TIMESTAMP {0}`。",
+                &[&time.to_string()],
             ),
-            (left, right) => self.calculated(op, left, right),
+            quoted @ (_, Kind::Quoted) => {
+                let time = self.schema.coerced(quoted, Kind::Timestamp, Context::Comparison)?;
+                Ok((time, Kind::Timestamp))
+            }
+            typed => Ok(typed),
         }
     }
 
-    /// Tells whether a time is known not to be a date. PostgreSQL adds no number to it.
-    fn is_timestamp(&self, time: &Expr) -> bool {
-        let Expr::Column(place) = time else { return *time == Expr::Value(Datum::Now) };
-        let mut columns = self
-            .scope
-            .relations
-            .iter()
-            .flat_map(|relation| &self.schema.tables[relation.table].columns);
-        columns.nth(*place).is_some_and(|column| column.of_type == Type::Timestamp)
-    }
-
-    fn shift(&mut self, time: &ast::Expr, interval: Interval) -> Read<Typed> {
-        self.spell_type(time, "::timestamp");
-        moved(self.expr(time)?, interval)
+    fn shift(&mut self, time: &ast::Expr, Interval([months, seconds]): Interval) -> Read<Typed> {
+        let time = self.time(time)?;
+        let (time, kind) = self.applied("# + INTERVAL '1' HOUR", vec![time])?;
+        Ok((Expr::Apply(Op::Shift, vec![time, months, seconds]), kind))
     }
 
     /// Has a variable printed with a cast, where PostgreSQL would not take its quoted value for a time.
@@ -192,6 +184,8 @@ impl Lower<'_> {
             && !self.is_mysql()
             && let Some(interval) = self.interval(right)?.filter(|interval| !interval.has_months())
         {
+            let are_dates = [self.expr(end)?.1, self.expr(start)?.1] == [Kind::Date; 2];
+            forbid(&[(are_dates, &left.to_string())])?;
             // No index serves a difference, so neither side may be a bare column.
             let none = Interval::of(Expr::Value(Datum::whole(0)), "day")?;
             return Ok(vec![self.shift(end, none)?, self.shift(start, interval)?]);

@@ -2,7 +2,8 @@
 
 use sqlparser::ast;
 
-use super::tree::{Engine, Type};
+use super::lower::lowercase;
+use super::tree::{Engine, Schema, Type};
 use super::{Read, refuse, unmodelled};
 
 /// Tells whether a type numbers its rows.
@@ -10,8 +11,15 @@ pub(super) fn is_serial(data_type: &ast::DataType) -> bool {
     ["SERIAL", "BIGSERIAL", "SMALLSERIAL"].contains(&data_type.to_string().to_uppercase().as_str())
 }
 
-pub(super) fn value_type(data_type: &ast::DataType, engine: Engine) -> Read<Type> {
-    if let ast::DataType::Enum(members, None) = data_type {
+pub(super) fn value_type(data_type: &ast::DataType, schema: &Schema) -> Read<Type> {
+    let engine = schema.engine;
+    if let ast::DataType::Custom(name, _) = data_type
+        && let Some(name) = name.0.last().and_then(|part| part.as_ident()).map(lowercase)
+        && let Some((_, labels)) =
+            schema.enums.iter().find(|(known, _)| known.rsplit('.').next() == Some(&name))
+    {
+        return Ok(Type::Enum(labels.clone()));
+    } else if let ast::DataType::Enum(members, None) = data_type {
         let label = |member: &ast::EnumMember| match member {
             ast::EnumMember::Name(label) => Ok(label.clone()),
             ast::EnumMember::NamedValue(..) => unmodelled(data_type),
@@ -51,21 +59,19 @@ pub(super) fn value_type(data_type: &ast::DataType, engine: Engine) -> Read<Type
         ("DECIMAL" | "NUMERIC" | "DEC", &[precision @ 1..=65, scale @ 0..=30]) => {
             decimal(Some((precision as u8, scale as u8)))
         }
-        ("CHAR" | "CHARACTER", []) => Type::Text { max_chars: Some(1) },
-        ("CHAR" | "CHARACTER" | "VARCHAR" | "CHARACTER VARYING" | "NVARCHAR", &[max]) => {
+        ("CHAR" | "CHARACTER", []) => Type::Char { length: 1 },
+        ("CHAR" | "CHARACTER", &[length]) => Type::Char { length },
+        ("VARCHAR" | "CHARACTER VARYING" | "NVARCHAR", &[max]) => {
             Type::Text { max_chars: Some(max) }
         }
         ("VARCHAR" | "CHARACTER VARYING" | "TEXT" | "TINYTEXT" | "MEDIUMTEXT" | "LONGTEXT", []) => {
             Type::Text { max_chars: None }
         }
-        (
-            "TIMESTAMP"
-            | "TIMESTAMPTZ"
-            | "DATETIME"
-            | "TIMESTAMP WITH TIME ZONE"
-            | "TIMESTAMP WITHOUT TIME ZONE",
-            _,
-        ) => Type::Timestamp,
+        ("TIMESTAMP" | "DATETIME" | "TIMESTAMP WITHOUT TIME ZONE", _) => {
+            Type::Timestamp { has_zone: false }
+        }
+        ("TIMESTAMPTZ" | "TIMESTAMP WITH TIME ZONE", _) => Type::Timestamp { has_zone: true },
+        ("UUID", []) if engine == Engine::MySql => Type::Text { max_chars: None },
         ("UUID", []) => Type::Uuid,
         ("DATE", []) => Type::Date,
         ("JSON" | "JSONB", []) => Type::Opaque,

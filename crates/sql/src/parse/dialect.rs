@@ -1,14 +1,18 @@
 //! Syntax that only one server accepts. It chooses the engine that an answer is about.
 
-use super::collation;
 use super::lexer::{self, Class, Lexeme, after, is_any, spelled};
 use super::tree::{Engine, Refusal};
+use super::{Read, collation};
 
 const POSTGRES: &str = "CREATE TYPE|CREATE SEQUENCE|CREATE EXTENSION|CREATE DOMAIN|CREATE POLICY|CREATE UNLOGGED|\
     AS IDENTITY|BIGSERIAL|SMALLSERIAL|JSONB|TIMESTAMPTZ|WITH TIME ZONE|WITHOUT TIME ZONE|DEFERRABLE|::|\
     ROW LEVEL SECURITY|LANGUAGE plpgsql|gen_random_uuid|CREATE COLLATION";
 const MYSQL: &str = "AUTO_INCREMENT|ENGINE =|UNSIGNED|CHARSET|CHARACTER SET|TINYINT|MEDIUMINT|LONGTEXT|MEDIUMTEXT|\
     DATETIME|ON UPDATE CURRENT_TIMESTAMP";
+
+/// The defaults that MySQL takes only in parentheses.
+const COMPUTED_DEFAULTS: &str =
+    "CURRENT_DATE CURRENT_TIME CURDATE CURTIME SYSDATE UTC_DATE UTC_TIMESTAMP UUID";
 
 /// Finds a sign of one engine at the start of `rest`, a part of a `CREATE` or an `ALTER`. Returns its length too.
 fn in_definition(before: &[Lexeme], rest: &[Lexeme]) -> Option<(Engine, usize)> {
@@ -25,6 +29,9 @@ fn in_definition(before: &[Lexeme], rest: &[Lexeme]) -> Option<(Engine, usize)> 
             if each.is("EACH") && row.is("ROW") && !is_any(body, "EXECUTE WHEN") =>
         {
             Some((Engine::MySql, 3))
+        }
+        [default, today, ..] if default.is("DEFAULT") && today.is("CURRENT_DATE") => {
+            Some((Engine::Postgres, 2))
         }
         [name, ..] if name.class == Class::Quoted('`') => Some((Engine::MySql, 1)),
         [name, ..] if name.class == Class::Quoted('"') && follows("TABLE") => {
@@ -69,6 +76,21 @@ fn signs(statement: &[Lexeme]) -> Vec<(Engine, &[Lexeme])> {
         Some((engine, &rest[..length]))
     };
     (0..statement.len()).filter_map(sign_at).collect()
+}
+
+/// Refuses a default that MySQL does not read.
+pub(super) fn check_defaults(lexemes: &[Lexeme]) -> Read<()> {
+    let is_bare = |pair: &&[Lexeme]| pair[0].is("DEFAULT") && is_any(&pair[1], COMPUTED_DEFAULTS);
+    let tables = lexer::statements(lexemes).into_iter().filter(|statement| {
+        after(statement, "CREATE TABLE").or(after(statement, "ALTER TABLE")).is_some()
+    });
+    let Some(pair) = tables.flat_map(|table| table.windows(2)).find(is_bare) else { return Ok(()) };
+    Err(Refusal::new(
+        "MySQL takes `{}` only with parentheses around the value, as in `DEFAULT (CURRENT_DATE)`. Add them.",
+        "MySQL 要求 `{}` 的值写在括号里，例如 `DEFAULT (CURRENT_DATE)`。请加上括号。",
+        &[&spelled(pair)],
+    )
+    .at(pair[0].line))
 }
 
 /// Says why a file is not meant for `engine`, if all its signs are the other's.

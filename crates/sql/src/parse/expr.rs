@@ -4,19 +4,13 @@ use faultline_kernel::text::Short;
 use sqlparser::ast::{self, BinaryOperator as Binary, UnaryOperator as Unary};
 
 use super::formula::OperandShape;
-use super::kind::{Kind, Typed, assigned, coerced, comparable, unified};
+use super::kind::{Context, Kind, Typed, number_kind};
 use super::lower::{Lower, line_of, lowercase};
 use super::tree::{Datum, Decimal, Engine, Expr, Op, ROW_COUNT, Refusal, Shape, Type};
 use super::{Read, column, forbid, refuse, typo, unmodelled};
 
 fn negated(is_negated: bool, expr: Expr) -> Expr {
     if is_negated { Expr::Apply(Op::Not, vec![expr]) } else { expr }
-}
-
-fn numeric(value: Typed) -> Read<Typed> {
-    let (number, kind) = coerced(value, Kind::Decimal)?;
-    Kind::Int.with(kind)?;
-    Ok((number, if kind == Kind::Any { Kind::Int } else { kind }))
 }
 
 /// Joins two conditions. `id = 1 OR id = 2` becomes an `IN`, for which an index is used.
@@ -32,6 +26,34 @@ fn either(left: Expr, right: Expr) -> Expr {
 
 impl Lower<'_> {
     pub(super) fn expr(&mut self, expr: &ast::Expr) -> Read<Typed> {
+        self.typed(expr).map_err(|refusal| refusal.within(expr))
+    }
+
+    /// Lowers the operands of a form of the table, and applies it to them.
+    pub(super) fn call(&mut self, form: &str, operands: &[&ast::Expr]) -> Read<Typed> {
+        let operands = operands.iter().map(|operand| self.expr(operand)).collect::<Read<_>>()?;
+        self.applied(form, operands)
+    }
+
+    /// Applies a form of the table. PostgreSQL works out constants first, and fails even where no row needs them.
+    pub(super) fn applied(&self, form: &str, operands: Vec<Typed>) -> Read<Typed> {
+        let (expr, kind) = self.schema.call(form, operands)?;
+        self.check_constant(&expr).map(|()| (expr, kind))
+    }
+
+    fn check_constant(&self, expr: &Expr) -> Read<()> {
+        let may_fail = matches!(expr, Expr::Apply(Op::Fit(_) | Op::Div | Op::Rem | Op::Cast(_), _));
+        let varies = &mut |part: &Expr| match part {
+            Expr::Apply(op, _) => op.is_aggregate(),
+            _ => !matches!(part, Expr::Value(_)),
+        };
+        if may_fail && !self.is_mysql() && !self.is_client && !expr.any(varies) {
+            self.schema.compute(expr, &[])?;
+        }
+        Ok(())
+    }
+
+    fn typed(&mut self, expr: &ast::Expr) -> Read<Typed> {
         self.spend(1)?;
         if let Some(value) = self.stand_in(expr)? {
             return Ok((value, Kind::Any));
@@ -54,7 +76,10 @@ impl Lower<'_> {
                 _ => unmodelled(expr),
             },
             ast::Expr::BinaryOp { left, op, right } => self.binary(left, op, right),
-            ast::Expr::UnaryOp { op: Unary::Plus, expr } => self.number(expr),
+            ast::Expr::UnaryOp { op: Unary::Plus, expr } => {
+                let value = self.expr(expr)?;
+                self.schema.resolved("-#", vec![value.clone()]).map(|_| value)
+            }
             ast::Expr::UnaryOp { op: Unary::Minus, expr } => self.minus(expr),
             ast::Expr::AtTimeZone { timestamp, time_zone } => self.in_zone(timestamp, time_zone),
             ast::Expr::Function(function) => self.function(function),
@@ -63,11 +88,12 @@ impl Lower<'_> {
                 self.case(operand.as_deref(), conditions, else_result.as_deref())
             }
             ast::Expr::Cast {
-                kind: ast::CastKind::Cast | ast::CastKind::DoubleColon,
+                kind: kind @ (ast::CastKind::Cast | ast::CastKind::DoubleColon),
                 expr,
                 data_type,
                 format: None,
             } => {
+                self.check_cast_spelling(kind, data_type)?;
                 let value = self.expr(expr)?;
                 self.cast(value, data_type)
             }
@@ -107,8 +133,20 @@ impl Lower<'_> {
                 negated(matches!(expr, ast::Expr::IsDistinctFrom(..)), self.sameness(left, right)?)
             }
             ast::Expr::Between { expr, negated: is_negated, low, high } => {
-                let bounds =
-                    vec![self.comparison(Op::Ge, expr, low)?, self.comparison(Op::Le, expr, high)?];
+                if self.is_mysql() {
+                    // MySQL finds one type for all three.
+                    let all = [self.expr(expr)?.1, self.expr(low)?.1, self.expr(high)?.1];
+                    let quoted = all.iter().filter(|kind| **kind == Kind::Quoted).count();
+                    let is_mixed = all[0] == Kind::Quoted && quoted == 2;
+                    forbid(&[(
+                        is_mixed && !all.iter().all(|kind| kind.is_text()),
+                        "'…' BETWEEN '…' AND …",
+                    )])?;
+                }
+                let bounds = vec![
+                    self.comparison("# >= #", expr, low)?,
+                    self.comparison("# <= #", expr, high)?,
+                ];
                 negated(*is_negated, Expr::Apply(Op::And, bounds))
             }
             ast::Expr::In {
@@ -122,7 +160,7 @@ impl Lower<'_> {
                     .chain(list)
                     .map(|it| self.expr(it))
                     .collect::<Read<_>>()?;
-                negated(*is_negated, self.compared(Op::In, operands)?)
+                negated(*is_negated, self.among(operands)?)
             }
             ast::Expr::In {
                 expr,
@@ -132,7 +170,10 @@ impl Lower<'_> {
             } => {
                 let operands = vec![self.expr(expr)?, self.subquery(Shape::List, subquery)?];
                 self.has_list = true;
-                negated(*is_negated, self.compared(Op::In, operands)?)
+                negated(*is_negated, self.among(operands)?)
+            }
+            ast::Expr::Like { negated: is_negated, any: false, expr, pattern, escape_char } => {
+                negated(*is_negated, self.like(expr, pattern, escape_char.as_deref())?)
             }
             ast::Expr::Exists { subquery, negated: is_negated } => {
                 negated(*is_negated, self.subquery(Shape::Exists, subquery)?.0)
@@ -141,12 +182,30 @@ impl Lower<'_> {
         })
     }
 
-    pub(super) fn condition(&mut self, expr: &ast::Expr) -> Read<Expr> {
-        let (condition, kind) = self.expr(expr)?;
-        if !(self.is_client && kind.is_number()) {
-            Kind::truth(self.schema.engine).with(kind)?;
+    fn like(
+        &mut self,
+        text: &ast::Expr,
+        pattern: &ast::Expr,
+        escape: Option<&ast::Expr>,
+    ) -> Read<Expr> {
+        let (mut like, _) = self.call("# LIKE #", &[text, pattern])?;
+        if let (Some(written), Expr::Apply(Op::Like(own), _)) = (escape, &mut like) {
+            *own = match self.expr(written)?.0 {
+                Expr::Value(Datum::Text(none)) if none.is_empty() && !self.is_mysql() => None,
+                Expr::Value(Datum::Text(sign)) if sign.len() == 1 && !sign.contains(['%', '_']) => {
+                    sign.chars().next()
+                }
+                _ => return unmodelled(format!("ESCAPE {written}")),
+            };
         }
-        Ok(condition)
+        Ok(like)
+    }
+
+    pub(super) fn condition(&mut self, expr: &ast::Expr) -> Read<Expr> {
+        match self.expr(expr)? {
+            (number, kind) if self.is_client && kind.is_number() => Ok(number),
+            value => self.schema.condition(value).map_err(|refusal| refusal.within(expr)),
+        }
     }
 
     /// Lowers a `WHERE` or a `HAVING` that may be missing.
@@ -154,20 +213,26 @@ impl Lower<'_> {
         expr.map_or(Ok(Expr::TRUE), |expr| self.condition(expr))
     }
 
+    /// Lowers a count or a length of time, which may be quoted.
     pub(super) fn number(&mut self, expr: &ast::Expr) -> Read<Typed> {
-        numeric(self.expr(expr)?)
+        let value @ (_, kind) = self.expr(expr)?;
+        match self.schema.coerced(value, Kind::Decimal(0), Context::Comparison)? {
+            Expr::Value(number) if kind == Kind::Quoted => self.value(number),
+            number => Ok((number, kind)),
+        }
     }
 
+    /// Lowers a negation. A sign belongs to its literal, so `-2147483648` is an `INTEGER`.
     fn minus(&mut self, expr: &ast::Expr) -> Read<Typed> {
-        let (number, kind) = self.number(expr)?;
-        let negative = match number {
-            Expr::Value(Datum::Number(mut number)) => {
+        match self.expr(expr)? {
+            (Expr::Value(Datum::Number(mut number)), kind)
+                if kind == number_kind(number, self.schema.engine) =>
+            {
                 number.units = number.units.saturating_neg();
-                Expr::Value(Datum::Number(number))
+                self.value(Datum::Number(number))
             }
-            _ => Expr::Apply(Op::Sub, vec![Expr::Value(Datum::whole(0)), number]),
-        };
-        Ok((negative, Kind::Int.with(kind)?))
+            value => self.applied("-#", vec![value]),
+        }
     }
 
     fn literal(&self, value: &ast::Value) -> Read<Typed> {
@@ -175,8 +240,13 @@ impl Lower<'_> {
             ast::Value::Null => self.value(Datum::Null),
             ast::Value::Boolean(truth) => self.value(Datum::Bool(*truth)),
             ast::Value::SingleQuotedString(text) => self.value(Datum::Text(text.clone())),
-            ast::Value::Number(digits, false) => Decimal::parse(digits)
-                .map_or_else(|| unmodelled(digits), |number| self.value(Datum::Number(number))),
+            ast::Value::Number(digits, false) => match Decimal::parse(digits) {
+                Some(number) if digits.ends_with('.') => {
+                    Ok((Expr::Value(Datum::Number(number)), Kind::Decimal(0)))
+                }
+                Some(number) => self.value(Datum::Number(number)),
+                None => unmodelled(digits),
+            },
             ast::Value::Placeholder(name) => self.variable(name),
             _ => unmodelled(value),
         }
@@ -244,70 +314,62 @@ impl Lower<'_> {
                 Expr::Apply(Op::And, vec![self.condition(left)?, self.condition(right)?])
             }
             Binary::Or => either(self.condition(left)?, self.condition(right)?),
-            Binary::Eq => self.comparison(Op::Eq, left, right)?,
             Binary::Spaceship => {
                 self.only_in(Engine::MySql, "<=>")?;
                 self.sameness(left, right)?
             }
-            Binary::NotEq => self.comparison(Op::Ne, left, right)?,
-            Binary::Lt => self.comparison(Op::Lt, left, right)?,
-            Binary::LtEq => self.comparison(Op::Le, left, right)?,
-            Binary::Gt => self.comparison(Op::Gt, left, right)?,
-            Binary::GtEq => self.comparison(Op::Ge, left, right)?,
-            Binary::Plus => return self.sum(Op::Add, left, right),
-            Binary::Minus => return self.sum(Op::Sub, left, right),
-            Binary::Multiply => return self.arithmetic(Op::Mul, left, right),
-            Binary::Divide => return self.arithmetic(Op::Div, left, right),
-            Binary::Modulo => return self.arithmetic(Op::Rem, left, right),
-            Binary::StringConcat => {
-                if !self.is_client {
-                    self.only_in(Engine::Postgres, "'a' || 'b'")?;
-                }
-                let parts = vec![self.text(left)?, self.text(right)?];
-                return Ok((Expr::Apply(Op::Concat, parts), Kind::Text));
+            Binary::Eq | Binary::NotEq | Binary::Lt | Binary::LtEq | Binary::Gt | Binary::GtEq => {
+                self.comparison(&format!("# {op} #"), left, right)?
+            }
+            Binary::Plus | Binary::Minus => return self.sum(op, left, right),
+            // An application joins texts in its own language.
+            Binary::StringConcat if self.is_client && self.is_mysql() => {
+                return self.concat(&[left, right]);
+            }
+            Binary::Multiply | Binary::Divide | Binary::Modulo | Binary::StringConcat => {
+                return self.call(&format!("# {op} #"), &[left, right]);
             }
             _ => return unmodelled(op),
         };
         Ok((condition, Kind::truth(self.schema.engine)))
     }
 
-    pub(super) fn text(&mut self, expr: &ast::Expr) -> Read<Expr> {
-        assigned(self.expr(expr)?, Kind::Text)
-    }
-
-    pub(super) fn arithmetic(
+    pub(super) fn comparison(
         &mut self,
-        op: Op,
+        form: &str,
         left: &ast::Expr,
         right: &ast::Expr,
-    ) -> Read<Typed> {
-        let (left, right) = (self.expr(left)?, self.expr(right)?);
-        self.calculated(op, left, right)
-    }
-
-    pub(super) fn calculated(&self, op: Op, left: Typed, right: Typed) -> Read<Typed> {
-        let ((left, a), (right, b)) = (numeric(left)?, numeric(right)?);
-        let (op, kind) = match (op, a.max(b)) {
-            (Op::Div, kind) if kind < Kind::Decimal && !self.is_mysql() => (Op::IntDiv, kind),
-            (Op::Div, _) => (Op::Div, Kind::Decimal),
-            (Op::Rem, Kind::Unsigned) => (Op::Rem, a),
-            other => other,
-        };
-        let result = Expr::Apply(op, vec![left, right]);
-        Ok((
-            if kind == Kind::Unsigned { Expr::Apply(Op::Unsigned, vec![result]) } else { result },
-            kind,
-        ))
-    }
-
-    pub(super) fn comparison(&mut self, op: Op, left: &ast::Expr, right: &ast::Expr) -> Read<Expr> {
+    ) -> Read<Expr> {
         let operands = self.sides(left, right)?;
-        self.compared(op, operands)
+        self.compared(form, operands)
+    }
+
+    /// Lowers an `IN`. The servers find the type of quoted text in a mixed list in different ways.
+    fn among(&self, operands: Vec<Typed>) -> Read<Expr> {
+        let kinds = || operands.iter().map(|(_, kind)| *kind);
+        let mut typed = kinds().filter(|kind| !kind.is_open());
+        if let Some(first) = typed.next()
+            && kinds().any(|kind| kind == Kind::Quoted)
+        {
+            let is_mixed =
+                typed.any(|kind| kind != first && !(kind.is_integer() && first.is_integer()));
+            let is_all_quoted =
+                self.is_mysql() && operands[0].1 == Kind::Quoted && !first.is_text();
+            if is_mixed || is_all_quoted && kinds().skip(1).any(|kind| kind == Kind::Quoted) {
+                return refuse(
+                    "This IN has quoted text beside values of several types, which is not modelled. Use one type for all.",
+                    "这个 IN 里既有带引号的文本，又有多种类型的值，模型不支持。请让所有值的类型一致。",
+                    &[],
+                );
+            }
+        }
+        let (_, parts) = self.comparable("# = #", operands)?;
+        Ok(Expr::Apply(Op::In, parts))
     }
 
     /// Lowers an equality for which NULL is the same as NULL.
     fn sameness(&mut self, left: &ast::Expr, right: &ast::Expr) -> Read<Expr> {
-        let equality = self.comparison(Op::Eq, left, right)?;
+        let equality = self.comparison("# = #", left, right)?;
         let Expr::Apply(_, sides) = &equality else { return Ok(equality) };
         // It would run twice, and InnoDB may search an index for it.
         forbid(&[(
@@ -319,25 +381,31 @@ impl Lower<'_> {
         Ok(Expr::Apply(Op::Coalesce, vec![equality, are_null]))
     }
 
-    /// Compares operands. A column goes to the left, where the choice of an index looks for it.
-    fn compared(&self, op: Op, operands: Vec<Typed>) -> Read<Expr> {
-        let (mut parts, kind) = unified(operands)?;
-        let is_ordered = !matches!(op, Op::Eq | Op::Ne | Op::In);
-        comparable(kind, is_ordered)?;
-        if kind == Kind::Time {
-            self.note_compared_times(&parts, is_ordered);
+    /// Converts the operands of a comparison, and returns them with its operator.
+    fn comparable(&self, form: &str, operands: Vec<Typed>) -> Read<(Op, Vec<Expr>)> {
+        let row = self.schema.resolved(form, operands)?;
+        let (op, kind) = (row.op().cloned().unwrap_or(Op::Eq), row.takes);
+        let is_ordered = !matches!(op, Op::Eq | Op::Ne);
+        if kind.is_time() {
+            self.note_compared_times(&row.operands, is_ordered);
         }
-        for part in &parts {
-            // Some types and collations ignore spaces at the end.
-            if matches!(part, Expr::Value(Datum::Text(text)) if text.ends_with(' ')) {
-                return refuse(
-                    "A compared text ends with a space, which some types and collations ignore. That is not modelled: remove the trailing space.",
-                    "参与比较的文本以空格结尾，而有的类型和排序规则会忽略末尾空格，模型不支持。请去掉末尾的空格。",
-                    &[],
-                );
-            }
+        let mut parts = Vec::new();
+        for part in row.operands {
+            parts.push(match part {
+                Expr::Value(Datum::Text(text)) if self.is_mysql() && text.ends_with(' ') => {
+                    return Err(Refusal::trailing_space(&text));
+                }
+                _ if is_ordered => self.schema.ranked(part, kind),
+                _ => part,
+            });
         }
-        if op == Op::In || !matches!(&parts[..], [left, Expr::Column(_)] if !left.has_column()) {
+        Ok((op, parts))
+    }
+
+    /// Compares two operands. A column goes to the left, where the choice of an index looks for it.
+    pub(super) fn compared(&self, form: &str, operands: Vec<Typed>) -> Read<Expr> {
+        let (op, mut parts) = self.comparable(form, operands)?;
+        if !matches!(&parts[..], [left, Expr::Column(_)] if !left.has_column()) {
             return Ok(Expr::Apply(op, parts));
         }
         parts.reverse();
@@ -360,23 +428,64 @@ impl Lower<'_> {
         let (mut tests, mut results) = (Vec::new(), Vec::new());
         for ast::CaseWhen { condition, result } in branches {
             tests.push(match operand {
-                Some(operand) => self.comparison(Op::Eq, operand, condition)?,
+                Some(operand) => {
+                    // PostgreSQL reads a quoted operand as text, whatever it is compared with.
+                    let operand = self.expr(operand)?;
+                    let sides = vec![self.settled(operand), self.expr(condition)?];
+                    self.compared("# = #", sides)?
+                }
                 None => self.condition(condition)?,
             });
             results.push(self.expr(result)?);
         }
         results.extend(otherwise.map(|result| self.expr(result)).transpose()?);
-        choice(tests, results)
+        self.choice(tests, results)
+    }
+
+    /// Makes a `CASE`, which finds its type as `COALESCE` does. A result more than there are tests is that of `ELSE`.
+    pub(super) fn choice(&self, tests: Vec<Expr>, results: Vec<Typed>) -> Read<Typed> {
+        let (row, mut tests) = (self.schema.resolved("coalesce(#…)", results)?, tests.into_iter());
+        let parts =
+            row.operands.into_iter().flat_map(|result| tests.next().into_iter().chain([result]));
+        Ok((Expr::Apply(Op::Case, parts.collect()), row.gives))
+    }
+
+    /// Makes text of a value that has no type yet, where nothing beside it can give it one.
+    fn settled(&self, (value, kind): Typed) -> Typed {
+        let is_text = kind == Kind::Quoted || kind == Kind::Null && !self.is_mysql();
+        (value, if is_text { Kind::Text } else { kind })
+    }
+
+    /// Refuses a cast that only the other engine can read.
+    fn check_cast_spelling(&self, kind: &ast::CastKind, target: &ast::DataType) -> Read<()> {
+        let written = target.to_string().to_uppercase();
+        let name = written.split(['(', ' ']).next().unwrap_or_default();
+        if *kind == ast::CastKind::DoubleColon {
+            self.only_in_calls(Engine::Postgres, format!("::{target}"))?;
+        }
+        let owner = match name {
+            "DECIMAL" | "DEC" | "DATE" | "JSON" | "CHAR" => return Ok(()),
+            "SIGNED" | "UNSIGNED" | "DATETIME" => Engine::MySql,
+            "TINYINT" | "MEDIUMINT" | "ENUM" | "LONGTEXT" | "MEDIUMTEXT" | "TINYTEXT"
+            | "SERIAL" => {
+                return unmodelled(format!("CAST(… AS {target})"));
+            }
+            _ => Engine::Postgres,
+        };
+        self.only_in_calls(owner, format!("CAST(… AS {target})"))
     }
 
     fn cast(&self, value: Typed, target: &ast::DataType) -> Read<Typed> {
-        let of_type = column::value_type(target, self.schema.engine)?;
-        let kind = Kind::of(&of_type, self.schema.engine);
+        let of_type = column::value_type(target, self.schema)?;
+        let kind = self.schema.kind(&of_type);
         // A cast cuts text short, and in MySQL it wraps around, where a column would raise an error.
-        if matches!(of_type, Type::Text { max_chars: Some(_) }) || kind == Kind::Unsigned {
+        let is_cut = matches!(of_type, Type::Text { max_chars: Some(_) } | Type::Char { .. });
+        if is_cut || kind == Kind::Unsigned {
             return unmodelled(format!("CAST(… AS {target})"));
         }
-        Ok((Expr::Apply(Op::Cast(of_type), vec![assigned(value, kind)?]), kind))
+        let cast =
+            Expr::Apply(Op::Cast(of_type), vec![self.schema.coerced(value, kind, Context::Cast)?]);
+        self.check_constant(&cast).map(|()| (cast, kind))
     }
 
     fn subquery(&mut self, shape: Shape, query: &ast::Query) -> Read<Typed> {
@@ -392,16 +501,9 @@ impl Lower<'_> {
             .extend(select.from.iter().chain(select.joins.iter().map(|join| &join.table)));
         match kinds[..] {
             [kind, ..] if kinds.len() == 1 || shape == Shape::Exists => {
-                Ok((Expr::Query(shape, Box::new(select)), kind))
+                Ok(self.settled((Expr::Query(shape, Box::new(select)), kind)))
             }
             _ => refuse("This subquery must return one column.", "这个子查询只能返回一列。", &[]),
         }
     }
-}
-
-/// Makes a `CASE`. A result more than there are tests is that of `ELSE`.
-pub(super) fn choice(tests: Vec<Expr>, results: Vec<Typed>) -> Read<Typed> {
-    let ((results, kind), mut tests) = (unified(results)?, tests.into_iter());
-    let parts = results.into_iter().flat_map(|result| tests.next().into_iter().chain([result]));
-    Ok((Expr::Apply(Op::Case, parts.collect()), kind))
 }

@@ -69,7 +69,8 @@ impl TermFinder<'_> {
         let is_open = value.any(&mut |part| match part {
             Expr::Value(value) => matches!(value, Datum::Now | Datum::Time(_) | Datum::Uuid(..)),
             Expr::Variable(nth) => self.operands.iter().any(|operand| {
-                operand.first == *nth && matches!(operand.shape, OperandShape::Scalar(Kind::Time))
+                operand.first == *nth
+                    && matches!(operand.shape, OperandShape::Scalar(kind) if kind.is_time())
             }),
             _ => false,
         });

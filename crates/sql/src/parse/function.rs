@@ -3,8 +3,7 @@
 use faultline_kernel::text::Short;
 use sqlparser::ast;
 
-use super::expr::choice;
-use super::kind::{Kind, Typed, comparable, unified};
+use super::kind::{Context, Kind, Typed, form_of, value_of};
 use super::lower::{Lower, line_of, lowercase, simple};
 use super::query::misplaced_random;
 use super::tree::{Action, Advisory, Cause, Datum, Decimal, Engine, Expr, Op, Refusal};
@@ -15,6 +14,7 @@ struct Plain<'f> {
     name: String,
     /// `COUNT(*)` has none.
     arguments: Vec<&'f ast::Expr>,
+    has_parentheses: bool,
     is_distinct: bool,
 }
 
@@ -65,7 +65,8 @@ fn plain(function: &ast::Function) -> Read<Plain<'_>> {
         (*uses_odbc_syntax || null_treatment.is_some(), &name),
         (!matches!(parameters, ast::FunctionArguments::None), &name),
     ])?;
-    let mut call = Plain { name, arguments: Vec::new(), is_distinct: false };
+    let has_parentheses = !matches!(args, ast::FunctionArguments::None);
+    let mut call = Plain { name, arguments: Vec::new(), has_parentheses, is_distinct: false };
     match args {
         ast::FunctionArguments::None => {}
         ast::FunctionArguments::List(ast::FunctionArgumentList {
@@ -117,91 +118,39 @@ impl Lower<'_> {
             return self.name(None, name);
         }
         plain(function)
-            .and_then(|call| self.call(&call))
+            .and_then(|call| self.plain_call(&call))
             .map_err(|refusal| refusal.at(line_of(name)))
     }
 
-    fn unified(&mut self, exprs: &[&ast::Expr]) -> Read<(Vec<Expr>, Kind)> {
-        unified(exprs.iter().map(|expr| self.expr(expr)).collect::<Read<_>>()?)
-    }
-
-    fn call(&mut self, call: &Plain) -> Read<Typed> {
+    fn plain_call(&mut self, call: &Plain) -> Read<Typed> {
         let name = call.name.as_str();
         if let Some(result) = self.time_call(name, &call.arguments)? {
             return Ok(result);
         }
         match (name, &call.arguments[..]) {
-            ("count" | "sum" | "min" | "max", [_]) | ("count", []) => self.aggregate(call),
-            ("coalesce", all @ [_, ..]) | ("ifnull", all @ [_, _]) => {
-                let (parts, kind) = self.unified(all)?;
-                Ok((Expr::Apply(Op::Coalesce, parts), kind))
-            }
-            ("greatest" | "least", all @ [_, ..]) => {
-                let (parts, kind) = self.unified(all)?;
-                comparable(kind, true)?;
-                if kind == Kind::Time {
-                    self.note_compared_times(&parts, true);
-                }
-                Ok((
-                    Expr::Apply(if name == "least" { Op::Least } else { Op::Greatest }, parts),
-                    kind,
-                ))
-            }
-            ("nullif", [value, other]) => {
-                let test = self.comparison(Op::Eq, value, other)?;
-                choice(vec![test], vec![(Expr::NULL, Kind::Any), self.expr(value)?])
-            }
+            ("count" | "sum" | "avg" | "min" | "max", [_]) | ("count", []) => self.aggregate(call),
+            ("greatest" | "least", [_]) if self.is_mysql() => unmodelled(format!("{name}(…)")),
+            ("nullif", [value, other]) => self.null_if(value, other),
             ("if", [test, yes, no]) => {
                 self.only_in(Engine::MySql, "IF()")?;
-                choice(vec![self.condition(test)?], vec![self.expr(yes)?, self.expr(no)?])
+                let (test, results) = (self.condition(test)?, vec![self.expr(yes)?, self.expr(no)?]);
+                self.choice(vec![test], results)
             }
-            ("abs", [number]) => {
-                let (number, kind) = self.number(number)?;
-                Ok((Expr::Apply(Op::Abs, vec![number]), kind))
-            }
-            // MySQL's LENGTH counts bytes.
-            ("char_length" | "length", [text]) if name != "length" || !self.is_mysql() => {
-                Ok((Expr::Apply(Op::Length, vec![self.text(text)?]), Kind::Int))
-            }
-            ("lower" | "upper", [text]) => {
-                let (text, kind) = self.expr(text)?;
-                let op = if name == "lower" { Op::Lower } else { Op::Upper };
-                Ok((Expr::Apply(op, vec![text]), Kind::Text.with(kind).map(|_| Kind::Text)?))
-            }
-            ("mod", [left, right]) => self.arithmetic(Op::Rem, left, right),
-            ("round", [number, places @ ..]) if places.len() <= 1 => {
-                let places = places.first().map_or(Ok(0), |places| self.count(places))?;
+            ("round", [number]) => self.round("round(#)", number, 0),
+            ("round", [number, places]) => {
+                let places = self.count(places)?;
                 forbid(&[(places > 30, "ROUND(…, 31)")])?;
-                Ok((
-                    Expr::Apply(Op::Round(places as u8), vec![self.number(number)?.0]),
-                    Kind::Decimal,
-                ))
+                self.round("round(#, 2)", number, places as u8)
             }
-            ("concat", all @ [_, ..]) => {
-                let mut parts = Vec::new();
-                for part in all {
-                    // PostgreSQL's CONCAT passes over NULL.
-                    let fallback =
-                        if self.is_mysql() { Datum::Null } else { Datum::Text(String::new()) };
-                    parts.push(Expr::Apply(
-                        Op::Coalesce,
-                        vec![self.text(part)?, Expr::Value(fallback)],
-                    ));
-                }
-                Ok((Expr::Apply(Op::Concat, parts), Kind::Text))
-            }
-            ("gen_random_uuid" | "uuid_generate_v4" | "uuid", []) if !self.is_client => {
-                self.value(Datum::UNDRAWN)
-            }
-            ("last_insert_id", []) if !self.is_client => {
-                self.only_in(Engine::MySql, "LAST_INSERT_ID()")?;
-                Ok((Expr::Apply(Op::LastInsertId, Vec::new()), Kind::BigInt))
-            }
-            ("gen_random_uuid" | "uuid_generate_v4" | "uuid" | "last_insert_id", []) => refuse(
+            ("concat", all @ [_, ..]) => self.concat(all),
+            ("gen_random_uuid" | "uuid_generate_v4" | "uuid" | "last_insert_id", []) if self.is_client => refuse(
                 "Only the server knows {0}(). Write `SELECT {0}() INTO :name`.",
                 "只有服务器知道 {0}() 的值。请写成 `SELECT {0}() INTO :name`。",
                 &[name],
             ),
+            (_, all) if let Some(form) = form_of(name, call.has_parentheses.then_some(all.len())) => {
+                self.listed(form, all)
+            }
             ("random" | "rand", _) => Err(misplaced_random()),
             ("values", [ast::Expr::Identifier(column)])
                 if self.scope.relations.iter().any(|it| it.is_hidden) =>
@@ -215,7 +164,7 @@ impl Lower<'_> {
                 &[name],
             ),
             ("date_format" | "to_char", [time, _])
-                if matches!(self.expr(time), Ok((_, Kind::Time))) =>
+                if self.expr(time).is_ok_and(|(_, kind)| kind.is_time()) =>
             {
                 refuse(
                     "`{}(…, …)` is not modelled. Use the time itself: `DATE(…)` gives its day, and a range such as `at >= '2024-01-01' AND at < '2024-02-01'` tests any other period.",
@@ -243,6 +192,55 @@ impl Lower<'_> {
         }
     }
 
+    /// Lowers a call that is a form of the table as it stands.
+    pub(super) fn listed(&mut self, form: &str, operands: &[&ast::Expr]) -> Read<Typed> {
+        if let Some(value) = value_of(form).filter(|_| self.names.is_setup) {
+            return self.value(value);
+        }
+        let (expr, kind) = self.call(form, operands)?;
+        if let Expr::Apply(Op::Greatest | Op::Least, times) = &expr
+            && kind.is_time()
+        {
+            self.note_compared_times(times, true);
+        }
+        Ok((expr, kind))
+    }
+
+    /// Lowers `NULLIF`. Its result is the first operand, in PostgreSQL as the comparison has converted it.
+    fn null_if(&mut self, value: &ast::Expr, other: &ast::Expr) -> Read<Typed> {
+        let (value, other) = (self.expr(value)?, self.expr(other)?);
+        let sides = vec![self.copied(&value)?, other];
+        let compared = self.schema.resolved("# = #", sides.clone())?.takes;
+        let is_converted = value.1.is_open() || !compared.is_integer() && !compared.is_time();
+        let result = match is_converted && !self.is_mysql() {
+            true => (self.schema.coerced(value, compared, Context::Comparison)?, compared),
+            false => value,
+        };
+        self.choice(vec![self.compared("# = #", sides)?], vec![(Expr::NULL, Kind::Null), result])
+    }
+
+    fn round(&mut self, form: &str, number: &ast::Expr, places: u8) -> Read<Typed> {
+        match self.call(form, &[number])? {
+            (Expr::Apply(Op::Round(_), number), Kind::Decimal(shown)) => {
+                let places = if self.is_mysql() { places.min(shown) } else { places };
+                Ok((Expr::Apply(Op::Round(places), number), Kind::Decimal(places.min(shown))))
+            }
+            whole => Ok(whole),
+        }
+    }
+
+    pub(super) fn concat(&mut self, all: &[&ast::Expr]) -> Read<Typed> {
+        let mut parts = Vec::new();
+        for part in all {
+            let part @ (_, kind) = self.expr(part)?;
+            let text = self.schema.written(self.applied("concat(#)", vec![part])?.0, kind);
+            // PostgreSQL's CONCAT passes over NULL.
+            let or_empty = vec![text.clone(), Expr::Value(Datum::Text(String::new()))];
+            parts.push(if self.is_mysql() { text } else { Expr::Apply(Op::Coalesce, or_empty) });
+        }
+        Ok((Expr::Apply(Op::Concat, parts), Kind::Text))
+    }
+
     /// Reads a number that must be known when the file is read, such as that of `LIMIT`.
     pub(super) fn count(&mut self, expr: &ast::Expr) -> Read<usize> {
         match self.expr(expr)?.0 {
@@ -266,9 +264,8 @@ impl Lower<'_> {
             );
         }
         let (of, kind) = match call.arguments[..] {
-            [of] if call.name == "sum" => self.number(of)?,
             [of] => self.expr(of)?,
-            _ => (Expr::TRUE, Kind::Int),
+            _ => (Expr::TRUE, Kind::Any),
         };
         self.scope.allows_aggregates = true;
         let is_outer = !of.has_column() && of.any(&mut |part| matches!(part, Expr::Outer(_)));
@@ -276,18 +273,11 @@ impl Lower<'_> {
             of.has_query() || is_outer,
             &format!("{}((SELECT …))", call.name.to_uppercase()),
         )])?;
-        let (op, result) = match call.name.as_str() {
-            "count" if call.is_distinct => (Op::CountDistinct, Kind::BigInt),
-            "count" => (Op::Count, Kind::BigInt),
-            "sum" if kind == Kind::Int && !self.is_mysql() => (Op::Sum, Kind::BigInt),
-            "sum" => (Op::Sum, Kind::Decimal),
-            "min" => (Op::Min, kind),
-            _ => (Op::Max, kind),
-        };
-        if op != Op::Count {
-            comparable(kind, op != Op::CountDistinct)?;
+        match call.name.as_str() {
+            "count" if call.is_distinct => self.applied("count(DISTINCT #)", vec![(of, kind)]),
+            "count" => Ok((Expr::Apply(Op::Count, vec![of]), Kind::BigInt)),
+            name => self.applied(&format!("{name}(#)"), vec![(of, kind)]),
         }
-        Ok((Expr::Apply(op, vec![of]), result))
     }
 
     /// Lowers the one item of a `SELECT` without clauses, if it calls an advisory lock.
@@ -295,7 +285,7 @@ impl Lower<'_> {
         &mut self,
         function: &ast::Function,
     ) -> Read<Option<(Action, Vec<Kind>)>> {
-        let Plain { name, mut arguments, is_distinct: _ } = plain(function)?;
+        let Plain { name, mut arguments, .. } = plain(function)?;
         let Some((owner, mut call)) = advisory_call(&name) else { return Ok(None) };
         self.only_in(owner, &format!("{name}()"))?;
         if let (Engine::MySql, Advisory::Lock { waits, .. }) = (owner, &mut call) {
@@ -324,6 +314,7 @@ impl Lower<'_> {
             },
             _ => return Ok(self.number(expr)?.0),
         };
-        Ok(Expr::Apply(Op::Concat, vec![self.text(text)?]))
+        let text = self.expr(text)?;
+        Ok(Expr::Apply(Op::Concat, vec![self.schema.assigned(text, Kind::Text)?]))
     }
 }

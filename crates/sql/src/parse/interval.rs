@@ -4,7 +4,7 @@ use sqlparser::ast::{self, BinaryOperator as Binary};
 
 use super::kind::Kind;
 use super::lower::{Lower, lowercase};
-use super::tree::{DAY, Datum, Decimal, Expr, Op};
+use super::tree::{DAY, Datum, Decimal, Engine, Expr, Op};
 use super::{Read, unmodelled};
 
 /// Months and seconds.
@@ -112,13 +112,18 @@ impl Lower<'_> {
                 leading_precision: None,
                 last_field: None,
                 fractional_seconds_precision: None,
-            }) => match leading_field {
-                Some(unit) => self.counted(value, &unit.to_string()).map(Some),
-                None => self.worded(value).map(Some),
-            },
+            }) => {
+                let unit = leading_field.as_ref().map(ToString::to_string);
+                self.check_spelling(expr, value, unit.as_deref())?;
+                match unit {
+                    Some(unit) => self.counted(value, &unit).map(Some),
+                    None => self.worded(value).map(Some),
+                }
+            }
             ast::Expr::BinaryOp { left, op: Binary::Multiply, right } => {
                 for (interval, factor) in [(right, left), (left, right)] {
                     if let Some(interval) = self.interval(interval)? {
+                        self.only_in_calls(Engine::Postgres, expr)?;
                         let factor = self.number(factor)?;
                         return Ok(Some(interval.times(&self.copied(&factor)?.0)));
                     }
@@ -128,16 +133,35 @@ impl Lower<'_> {
             ast::Expr::Function(function)
                 if function.name.to_string().eq_ignore_ascii_case("make_interval") =>
             {
+                self.only_in_calls(Engine::Postgres, "make_interval()")?;
                 self.made(function).map(Some)
             }
-            _ => cast_to(expr, "interval").map(|text| self.worded(text)).transpose(),
+            _ if let Some(text) = cast_to(expr, "interval") => {
+                self.only_in_calls(Engine::Postgres, expr)?;
+                self.worded(text).map(Some)
+            }
+            _ => Ok(None),
+        }
+    }
+
+    /// Refuses an interval that the engine cannot read. Both take `INTERVAL '5' DAY`.
+    fn check_spelling(&self, whole: &ast::Expr, count: &ast::Expr, unit: Option<&str>) -> Read<()> {
+        let is_quoted = matches!(count, ast::Expr::Value(value) if !matches!(value.value, ast::Value::Number(..)));
+        match unit {
+            None => self.only_in_calls(Engine::Postgres, whole),
+            Some("SECOND" | "MINUTE" | "HOUR" | "DAY" | "MONTH" | "YEAR") if is_quoted => Ok(()),
+            Some(
+                "SECOND" | "MINUTE" | "HOUR" | "DAY" | "MONTH" | "YEAR" | "MICROSECOND" | "WEEK"
+                | "QUARTER",
+            ) => self.only_in_calls(Engine::MySql, whole),
+            Some(_) => unmodelled(whole),
         }
     }
 
     /// Lowers `INTERVAL 5 DAY`. The engines round a fraction of a unit in different ways.
     pub(super) fn counted(&mut self, count: &ast::Expr, unit: &str) -> Read<Interval> {
         match self.number(count)? {
-            (_, Kind::Decimal) if !unit.eq_ignore_ascii_case("second") => {
+            (_, Kind::Decimal(_)) if !unit.eq_ignore_ascii_case("second") => {
                 unmodelled(format!("INTERVAL {count} {unit}"))
             }
             (count, _) => Interval::of(count, unit),

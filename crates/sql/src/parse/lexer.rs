@@ -185,6 +185,8 @@ impl<'t> Lexer<'t> {
             }
             text.push(match letter {
                 _ if closes(letter) => self.next().map_or(letter, plain),
+                // MySQL keeps this backslash, for `LIKE`.
+                '\\' if is_mysql && self.rest.starts_with(['%', '_']) => letter,
                 '\\' if has_escapes && opening != '`' => match self.next() {
                     Some('n') => '\n',
                     Some('r') => '\r',

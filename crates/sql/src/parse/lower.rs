@@ -2,12 +2,13 @@
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
+use std::fmt::Display;
 
 use faultline_kernel::text::Short;
 use sqlparser::ast;
 
 use super::formula::Operand;
-use super::kind::{Kind, Typed, literal};
+use super::kind::{Kind, Typed, number_kind};
 use super::lexer::{Class, Lexeme, after, spelled};
 use super::stores::{ColumnLine, StandIn};
 use super::tree::{Action, Cause, Command, Datum, Engine, Expr, Refusal, Schema, Timing};
@@ -31,7 +32,10 @@ pub(super) struct Names {
     /// The lines that have different expressions for one column.
     pub shared_lines: BTreeSet<ColumnLine>,
     pub clash: Clash,
-    pub arguments: Vec<(String, Datum)>,
+    /// The constants that have names, each with its kind if it was declared with one.
+    pub arguments: Vec<(String, (Datum, Option<Kind>))>,
+    /// Whether this is the setup, which is read in either dialect.
+    pub is_setup: bool,
     pub variables: Vec<(String, Kind)>,
     /// The variables that a transaction writes with their colon somewhere.
     pub marked: Vec<String>,
@@ -39,6 +43,12 @@ pub(super) struct Names {
     pub reshaped: Vec<String>,
     /// The timing of all that was lowered with these names.
     pub timing: Cell<Timing>,
+}
+
+impl Names {
+    pub(super) fn of_setup() -> Names {
+        Names { is_setup: true, ..Names::default() }
+    }
 }
 
 /// A table in a `FROM`, under its alias.
@@ -197,7 +207,7 @@ pub(super) fn command(
         let plainer = lower.with_stand_ins(lexemes)?;
         if lower.stand_ins.is_empty() { Err(refusal) } else { lower.action(&plainer, widths) }
     });
-    let (action, kinds) = lowered.map_err(|it| it.at(line))?;
+    let (action, kinds) = lowered.map_err(|refusal| refusal.within(spelled(lexemes)).at(line))?;
     let mut text = vec![(String::new(), None)];
     for (nth, lexeme) in lexemes.iter().enumerate().filter(|(_, lexeme)| !lexeme.is_implied) {
         let is_variable =
@@ -220,7 +230,7 @@ pub(super) fn command(
             .find(|(place, _)| *place == nth as u64 + 1)
             .map_or("", |(_, cast)| cast);
         match names.arguments.iter().find(|(name, _)| is_named(name)) {
-            Some((_, value)) => *piece += &(value.literal() + cast),
+            Some((_, (value, _))) => *piece += &(value.literal() + cast),
             None if slot.is_some() => text.push((cast.to_owned(), None)),
             None => *piece += &lexeme.spelling(),
         }
@@ -264,6 +274,14 @@ impl<'a> Lower<'a> {
 
     pub(super) fn only_in(&self, owner: Engine, sql: &str) -> Read<()> {
         only_in(owner, self.schema.engine, sql)
+    }
+
+    /// Refuses the other engine's spelling, except in the setup.
+    pub(super) fn only_in_calls(&self, owner: Engine, sql: impl Display) -> Read<()> {
+        if self.names.is_setup || owner == self.schema.engine {
+            return Ok(());
+        }
+        self.only_in(owner, &Short(&sql.to_string()).to_string())
     }
 
     fn action(
@@ -350,14 +368,19 @@ impl<'a> Lower<'a> {
     }
 
     pub(super) fn kind_of(&self, table: usize, column: usize) -> Kind {
-        Kind::of(&self.schema.tables[table].columns[column].of_type, self.schema.engine)
+        self.schema.kind(&self.schema.tables[table].columns[column].of_type)
     }
 
     /// Looks up a variable, which may be written with its `:` or `@`.
     pub(super) fn variable(&self, written: &str) -> Read<Typed> {
         let name = written.strip_prefix([':', '@']).unwrap_or(written);
-        if let Some((_, value)) = self.names.arguments.iter().find(|(known, _)| known == name) {
-            return self.value(value.clone());
+        let argument = self.names.arguments.iter().find(|(known, _)| known == name);
+        if let Some((_, (value, declared))) = argument {
+            let (value, own) = self.value(value.clone())?;
+            return Ok((
+                value,
+                declared.unwrap_or(if own == Kind::Null { Kind::Any } else { own }),
+            ));
         }
         match self.names.variables.iter().position(|(known, _)| known == name) {
             Some(slot) => Ok((Expr::Variable(slot), self.names.variables[slot].1)),
@@ -404,7 +427,19 @@ impl<'a> Lower<'a> {
                 &[&Short(&value.to_string()).to_string()],
             );
         }
-        Ok(literal(value, self.schema.engine))
+        let kind = match &value {
+            Datum::Bool(truth) if self.is_mysql() => {
+                return self.value(Datum::whole((*truth).into()));
+            }
+            Datum::Null => Kind::Null,
+            Datum::Bool(_) => Kind::Bool,
+            Datum::Number(number) => number_kind(*number, self.schema.engine),
+            Datum::Text(_) => Kind::Quoted,
+            Datum::Uuid(..) if self.is_mysql() => Kind::Text,
+            Datum::Uuid(..) => Kind::Uuid,
+            Datum::Time(_) | Datum::Now => Kind::Timestamp,
+        };
+        Ok((Expr::Value(value), kind))
     }
 
     /// Looks a column up from the innermost query outwards.

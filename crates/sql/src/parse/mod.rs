@@ -49,6 +49,7 @@ use tree::{
 
 use super::tree;
 use findings::Findings;
+pub use kind::{Kind, Operation, operations};
 use lexer::{Class, Lexeme, Section};
 use lower::Names;
 pub use markers::Marked;
@@ -99,6 +100,9 @@ pub fn read(text: &str, engine: Engine) -> Result<Recipe, Refusal> {
         }
     })?;
     let foreign = dialect::foreign(&lexemes, engine);
+    if engine == Engine::MySql && foreign.is_none() {
+        dialect::check_defaults(&lexemes)?;
+    }
     match recipe(&text, &lexemes, &origins, engine) {
         Ok(recipe) => Ok(Recipe { foreign, ..recipe }),
         Err(refusal) => Err(match foreign {

@@ -106,7 +106,9 @@ pub(super) fn program(
     let mut code = routine::Builder::for_client(schema, routines);
     let marked = body.iter().filter(|name| name.class == Class::Variable);
     code.names.marked = marked.map(|name| name.text.clone()).collect();
-    (code.names.arguments, code.names.variables[ROW_COUNT].1) = (arguments, Kind::Int);
+    code.names.arguments =
+        arguments.into_iter().map(|(name, value)| (name, (value, None))).collect();
+    code.names.variables[ROW_COUNT].1 = Kind::BigInt;
     code.names.shared_lines = super::stores::shared_lines(schema, body);
     code.listing = super::listing(routines.text, body);
     let (mut builder, mut items) = (Builder { code, open_ifs: Vec::new() }, 0);
@@ -193,6 +195,19 @@ fn is_count_read(rest: &[Lexeme]) -> bool {
         }
     }
     false
+}
+
+/// The settings of MySQL that people look at while they try a transaction.
+const SETTINGS: &str = "autocommit transaction_isolation transaction_read_only innodb_lock_wait_timeout sql_mode time_zone version";
+
+/// Tells whether a statement only shows settings, as in `SELECT @@autocommit`. It locks nothing and takes no snapshot.
+fn shows_settings(statement: &[Lexeme]) -> bool {
+    let is_setting = |item: &[Lexeme]| {
+        let [sign, name] = item else { return false };
+        let bare = name.text.trim_start_matches("session.").trim_start_matches("global.");
+        sign.is("@") && name.sigil == '@' && SETTINGS.split(' ').any(|known| known == bare)
+    };
+    after(statement, "SELECT").is_some_and(|list| list.split(|sign| sign.is(",")).all(is_setting))
 }
 
 impl Builder<'_> {
@@ -315,6 +330,9 @@ impl Builder<'_> {
     }
 
     fn statement(&mut self, statement: &[Lexeme], rest: &[Lexeme]) -> Read<()> {
+        if shows_settings(statement) && !is_count_read(rest) {
+            return only_in(Engine::MySql, self.code.schema.engine, &spelled(statement));
+        }
         let step = match self.own_step(statement)? {
             Some(step) => step,
             None if let [variable, sign, value @ ..] =
@@ -389,6 +407,9 @@ fn send(
         let (mut command, kinds) = lower::command(code.schema, &code.names, statement, None)?;
         command.is_counted = is_count_read(rest);
         command.sets_user_variables = targets.iter().any(|target| target.is_user_variable);
+        if command.sets_user_variables {
+            command.action.keep_places();
+        }
         command.keeps_last_row = targets.iter().any(|target| target.is_implied);
         if !targets.is_empty() && targets.len() != kinds.len() {
             return Err(lower::uneven_into(targets.len(), kinds.len()));
@@ -429,9 +450,17 @@ fn declare(code: &mut routine::Builder, variable: &Lexeme, kind: Kind) -> Read<u
     if slot == ROW_COUNT {
         return unmodelled("INTO ROW_COUNT()");
     }
-    // The client sends a number back as a literal, which has a sign.
+    // The client sends a value back as a literal: a number with a sign, and text without a type.
+    let sent = match (kind, code.schema.engine) {
+        (Kind::Unsigned, _) => Kind::BigInt,
+        (Kind::SmallInt, _) => Kind::Int,
+        (Kind::Text | Kind::Enum(_), Engine::Postgres) => Kind::Quoted,
+        (Kind::Quoted | Kind::Enum(_), Engine::MySql) => Kind::Text,
+        _ => kind,
+    };
     let known = &mut code.names.variables[slot].1;
-    *known = known.with(if kind == Kind::Unsigned { Kind::BigInt } else { kind })?;
+    *known =
+        code.schema.common(*known, sent).map_err(|refusal| refusal.within(variable.spelling()))?;
     Ok(slot)
 }
 

@@ -3,7 +3,7 @@
 use sqlparser::ast;
 
 use super::clauses::{Body, Clauses, sort_key};
-use super::kind::{Kind, Typed, comparable};
+use super::kind::{Kind, Typed};
 use super::lower::{Lower, lowercase, simple, table_named};
 use super::tokens::WEAKER;
 use super::tree::{Action, Busy, Engine, Expr, Join, Op, Order, Refusal, Select, Strength};
@@ -28,6 +28,14 @@ pub(super) fn misplaced_random() -> Refusal {
     )
 }
 
+/// Returns the value behind a sort key that `NULLS LAST` or an enum has led to.
+fn sorted_value(key: &Expr) -> &Expr {
+    match key {
+        Expr::Apply(Op::IsNull | Op::Rank(_), of) => sorted_value(&of[0]),
+        _ => key,
+    }
+}
+
 fn has_aggregate(expr: &Expr) -> bool {
     expr.any(&mut |part| matches!(part, Expr::Apply(op, _) if op.is_aggregate()))
 }
@@ -47,7 +55,16 @@ impl Lower<'_> {
             }
             self.may_sleep = lowercase(simple(&function.name)?).ends_with("sleep");
         }
-        self.query(query).map(|(select, kinds)| (Action::Select(select), kinds))
+        let (mut select, kinds) = self.query(query)?;
+        for (item, kind) in select.items.iter_mut().zip(&kinds).filter(|_| self.is_mysql()) {
+            let divides = |part: &&Expr| matches!(part, Expr::Apply(Op::Div | Op::Avg, _));
+            if let Kind::Decimal(places) = kind
+                && item.parts().iter().any(divides)
+            {
+                *item = Expr::Apply(Op::Shown(*places), vec![item.clone()]);
+            }
+        }
+        Ok((Action::Select(select), kinds))
     }
 
     /// Lowers a query in a scope of its own, and returns it with the kinds of its columns.
@@ -83,10 +100,25 @@ impl Lower<'_> {
         self.scope.allows_aggregates = false;
         let mut group = Vec::new();
         for key in body.group {
-            let (key, kind) = self.expr_or_item(key, &items)?;
-            comparable(kind, false)?;
+            let value = self.expr_or_item(key, &items)?;
+            let (key, _) =
+                self.applied("GROUP BY #", vec![value]).map_err(|refusal| refusal.within(key))?;
             forbid(&[(key.has_query() || has_aggregate(&key), "GROUP BY (SELECT …)")])?;
             group.push(key);
+        }
+        if body.is_distinct {
+            for (_, item) in &items {
+                self.applied("GROUP BY #", vec![item.clone()])?;
+            }
+            let is_listed = |key: &Expr| items.iter().any(|(_, (item, _))| item == key);
+            if !order.iter().all(|order| is_listed(&order.by) || is_listed(sorted_value(&order.by)))
+            {
+                return refuse(
+                    "With SELECT DISTINCT, each key of ORDER BY must be in the select list. Add it there.",
+                    "使用 SELECT DISTINCT 时，ORDER BY 的每一项都必须出现在查询列中。请把它加到查询列里。",
+                    &[],
+                );
+            }
         }
         let (items, kinds): (Vec<Expr>, Vec<Kind>) =
             items.into_iter().map(|(_, item)| item).unzip();
@@ -321,9 +353,21 @@ impl Lower<'_> {
                 order.push(Order { by: Expr::Apply(Op::Random, Vec::new()), descends });
                 continue;
             }
-            let (by, kind) = self.expr_or_item(expr, items)?;
-            comparable(kind, true)?;
+            let value = self.expr_or_item(expr, items)?;
+            let (by, kind) =
+                self.applied("ORDER BY #", vec![value]).map_err(|refusal| refusal.within(expr))?;
             forbid(&[(by.has_query(), "ORDER BY (SELECT …)")])?;
+            if let Some(is_first) = key.options.nulls_first {
+                self.only_in(
+                    Engine::Postgres,
+                    if is_first { "NULLS FIRST" } else { "NULLS LAST" },
+                )?;
+                order.push(Order {
+                    by: Expr::Apply(Op::IsNull, vec![by.clone()]),
+                    descends: is_first,
+                });
+            }
+            let by = self.schema.ranked(by, kind);
             order.push(Order { by, descends });
         }
         Ok(order)

@@ -6,7 +6,7 @@ use sqlparser::ast;
 
 use super::ddl::{group, is_harmless, items, outside, written};
 use super::formula::{Operand, OperandShape, TermFinder, object_keys};
-use super::kind::{Kind, Typed, assigned};
+use super::kind::{Kind, Typed};
 use super::lexer::{Class, Lexeme, after, blank, is_any, spelled, statements, word};
 use super::lower::{Lower, find_table, lowercase};
 use super::tree::{Datum, Expr, Formula, Op, Recipe, Refusal, Schema, Shared};
@@ -154,9 +154,8 @@ impl Lower<'_> {
         let may_fit = match (&value.0, kind) {
             // `slips` checks a constant against the type as it was declared.
             _ if matches!(store.value, [Lexeme { class: Class::Text | Class::Number, .. }]) => true,
-            // A column whose type is not modelled has the kind of JSON.
-            (_, Kind::Text | Kind::Uuid | Kind::Json) => true,
-            (Expr::Value(Datum::Text(text)), Kind::Time) => {
+            (_, Kind::Text | Kind::Char | Kind::Uuid | Kind::Opaque) => true,
+            (Expr::Value(Datum::Text(text)), _) if kind.is_time() => {
                 TypeFamily::Date.takes_text(text, engine)
             }
             (Expr::Value(Datum::Text(text)), Kind::Bool) => {
@@ -164,7 +163,7 @@ impl Lower<'_> {
             }
             _ => false,
         };
-        may_fit && assigned(value, kind).is_err()
+        may_fit && self.schema.assigned(value, kind).is_err()
     }
 
     /// Lowers `expr` if it stands in for a value: to its formula, and the variables and columns in it.
@@ -239,7 +238,11 @@ impl StandIn {
         let is_respelled =
             sql != spelled(&uncomputed::with_plain_operators(&self.value, schema.engine));
         let mut finder = TermFinder { schema, operands, is_respelled, terms: Vec::new() };
-        finder.add(&whole, matches!(self.kind, Kind::Text | Kind::Json).then_some(""), true);
+        finder.add(
+            &whole,
+            matches!(self.kind, Kind::Text | Kind::Char | Kind::Opaque).then_some(""),
+            true,
+        );
         let mut keys = object_keys(&whole, schema.engine);
         keys.iter_mut().for_each(|keys| keys.sort());
         Ok(Formula {

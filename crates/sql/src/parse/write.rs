@@ -4,7 +4,7 @@ use sqlparser::ast;
 
 use super::clauses::Clauses;
 use super::ddl::{group, index_filter, items};
-use super::kind::{Kind, assigned};
+use super::kind::Kind;
 use super::lexer::{Class, Lexeme, after, blank, is_any, word};
 use super::lower::{Lower, column_named, defined_twice, lowercase, simple, table_named};
 use super::tree::{Action, Assignments, Change, Conflict, Engine, Expr, Index, Insert, Op, Source};
@@ -171,7 +171,7 @@ impl Lower<'_> {
             let (mut select, kinds) = self.query(query)?;
             let places = fit(kinds.len())?;
             for ((item, kind), place) in select.items.iter_mut().zip(kinds).zip(places) {
-                *item = assigned((item.clone(), kind), self.kind_of(table, place))?;
+                *item = self.schema.assigned((item.clone(), kind), self.kind_of(table, place))?;
             }
             return Ok(Source::Select(Box::new(select)));
         };
@@ -186,12 +186,19 @@ impl Lower<'_> {
                 values.push(if is_default(expr) {
                     None
                 } else {
-                    Some(assigned(self.expr(expr)?, self.kind_of(table, place))?)
+                    Some(self.stored(expr, table, place)?)
                 });
             }
             lowered.push(values);
         }
         Ok(Source::Values(lowered))
+    }
+
+    /// Lowers the value for a column.
+    pub(super) fn stored(&mut self, value: &ast::Expr, table: usize, column: usize) -> Read<Expr> {
+        let (typed, name) = (self.expr(value)?, &self.schema.tables[table].columns[column].name);
+        let stored = self.schema.assigned(typed, self.kind_of(table, column));
+        stored.map_err(|refusal| refusal.within(format_args!("{name} = {value}")))
     }
 
     /// Refuses an `INSERT` that can only fail: every call would roll back, and look safe.
@@ -327,7 +334,7 @@ impl Lower<'_> {
             let value = if is_default(value) {
                 self.schema.tables[table].columns[column].default.clone()
             } else {
-                assigned(self.expr(value)?, self.kind_of(table, column))?
+                self.stored(value, table, column)?
             };
             // `id = id` is the usual way to make an upsert do nothing.
             if self.schema.tables[table].key().contains(&column) && value != Expr::Column(column) {

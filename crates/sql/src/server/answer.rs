@@ -70,13 +70,15 @@ pub(crate) enum Fault {
     ManyRows,
     UpsertedTwice,
     OutOfRange,
-    BelowZero,
+    UnsignedOverflow,
     TooLong,
     NotInEnum,
     NoSavepoint,
     ManyRowsInto,
     ReadOnly,
     TableBusy,
+    Overflow,
+    NotUuid,
 }
 
 /// An error of the server.
@@ -172,7 +174,11 @@ impl Failure {
                 ("22003", "numeric value out of range"),
                 ("1264", "Out of range value for column '{}'"),
             ),
-            Fault::BelowZero => ("1690", "BIGINT UNSIGNED value is out of range"),
+            Fault::UnsignedOverflow => ("1690", "BIGINT UNSIGNED value is out of range"),
+            Fault::Overflow => {
+                either(("22003", "integer out of range"), ("1690", "BIGINT value is out of range"))
+            }
+            Fault::NotUuid => ("22P02", "invalid input syntax for type uuid"),
             Fault::TooLong => either(
                 ("22001", "value too long for column \"{}\""),
                 ("1406", "Data too long for column '{}'"),

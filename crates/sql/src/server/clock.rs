@@ -106,7 +106,7 @@ impl Run<'_> {
     pub(super) fn check_range(&self, number: usize, filter: &Expr) -> Attempt<()> {
         let table = &self.schema.tables[number];
         for (column, _, bounds) in filter.conjuncts().into_iter().filter_map(as_test) {
-            if matches!(table.columns[column].of_type, Type::Timestamp | Type::Date)
+            if matches!(table.columns[column].of_type, Type::Timestamp { .. } | Type::Date)
                 && table.indexes[choose(table, filter).index].columns.contains(&column)
             {
                 for bound in bounds {

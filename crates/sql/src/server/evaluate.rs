@@ -3,25 +3,18 @@
 use std::cmp::Ordering;
 
 use super::answer::Fault;
+use super::arithmetic::{calculated, fitted, too_large};
 use super::clock;
+use super::like::is_like;
 use super::random::Sorted;
 use super::rows::Row;
 use super::run::{Attempt, Stop, fail};
 use super::unknown::Unknown;
 use crate::tree::{
-    Collation, Datum, Decimal, Engine, Expr, Op, Order, Refusal, Schema, Type, canonical_uuid,
+    Collation, DAY, Datum, Decimal, Engine, Expr, Op, Order, Refusal, Schema, Type, canonical_uuid,
 };
 
 const MAX_TEXT_BYTES: usize = 4096;
-const MAX_SCALE: u8 = 30;
-
-fn too_large() -> Stop {
-    Stop::Refuse(Refusal::new(
-        "A value is too large. The model has numbers of 38 digits, and texts of 4,096 bytes.",
-        "值超出了模型的范围：数字最多 38 位，文本最多 4096 字节。",
-        &[],
-    ))
-}
 
 fn unpredictable(value: &Datum) -> Stop {
     Stop::Refuse(Refusal::new(
@@ -70,8 +63,8 @@ impl Schema {
         // Variables do not inherit a column's quirks, such as that all emoji are equal.
         let collation = Collation::default();
         if self.collation.ignores_case() && self.collation != collation {
-            let client =
-                Schema { collation, tables: Vec::new(), dates: self.dates.clone(), ..*self };
+            let (tables, enums, dates) = (Vec::new(), Vec::new(), self.dates.clone());
+            let client = Schema { collation, tables, enums, dates, ..*self };
             return client.compute(expr, variables);
         }
         let filled = replaced(expr, &|part| match part {
@@ -84,8 +77,8 @@ impl Schema {
             Stop::Refuse(refusal) => refusal,
             Stop::Unknown(unknown) => unknown.refusal(None),
             _ => Refusal::new(
-                "A value does not fit the type of its CAST. Use a wider type.",
-                "值超出了 CAST 目标类型的范围。请改用范围更大的类型。",
+                "A value does not fit the type of its variable, its CAST or its operands. Use a wider type, such as BIGINT.",
+                "值超出了变量、CAST 或操作数类型的范围。请改用范围更大的类型，例如 BIGINT。",
                 &[],
             ),
         })
@@ -180,19 +173,32 @@ impl Schema {
                 let mut best = first;
                 for value in rest {
                     let is_tie = value == best && value.relative().is_some();
-                    if !is_tie && self.compare(value, best)?.is_gt() == wants_larger {
+                    let order = if is_tie { Ordering::Equal } else { self.compare(value, best)? };
+                    // Of 1.0 and 1.00, PostgreSQL's aggregates keep the later.
+                    let takes_tie = op.is_aggregate() && self.engine == Engine::Postgres;
+                    if if order.is_eq() { takes_tie } else { order.is_gt() == wants_larger } {
                         best = value;
                     }
                 }
                 best.clone()
             }
-            (Op::Length, [text]) => match plain_text(text)? {
-                // `CHAR` does not count spaces at the end.
-                text if text.ends_with(' ') => {
-                    return Err(Refusal::unmodelled("CHAR_LENGTH('… ')").into());
-                }
-                text => Datum::whole(text.chars().count() as i128),
-            },
+            (Op::Length, [text]) => Datum::whole(plain_text(text)?.chars().count() as i128),
+            (Op::Like(escape), [text, pattern]) => {
+                let (text, pattern) = (plain_text(text)?, plain_text(pattern)?);
+                Datum::Bool(is_like(&text, &pattern, *escape, self.collation)?)
+            }
+            (Op::Unpadded, [Datum::Text(text)]) if text.ends_with(' ') => {
+                return Err(Refusal::trailing_space(text).into());
+            }
+            (Op::Unpadded, [value]) => value.clone(),
+            (Op::Rank(labels), [value]) => {
+                let label = plain_text(value)?;
+                Datum::whole(labels.iter().take_while(|own| **own != label).count() as i128)
+            }
+            (Op::Label(labels), [rank]) => {
+                let label = rank.number().and_then(|rank| labels.get(rank.units as usize));
+                label.cloned().map_or(Datum::Null, Datum::Text)
+            }
             (Op::Lower | Op::Upper, [text]) => {
                 let text = plain_text(text)?;
                 check_case(op, &text)?;
@@ -209,17 +215,44 @@ impl Schema {
                 Datum::Text(text)
             }
             (Op::Shift, [time, months, seconds]) => clock::shifted(time, months, seconds)?,
-            (Op::Cast(target), [value]) => self.converted(target, value, "")?,
+            (Op::AddDays | Op::SubDays, [date, days]) => {
+                let day = if *op == Op::AddDays { DAY } else { -DAY };
+                let seconds = days.number().ok_or_else(too_large)?.units * i128::from(day);
+                clock::shifted(date, &Datum::whole(0), &Datum::whole(seconds))?
+            }
+            (Op::Cast(target), [value]) => match self.converted(target, value, "") {
+                // MySQL fails, wraps around or takes the nearest value, by the kind of statement.
+                Err(Stop::Fail(..)) if self.engine == Engine::MySql => {
+                    return Err(Stop::Refuse(Refusal::new(
+                        "{} does not fit the type of its variable or its CAST. Use a wider type.",
+                        "{} 超出了变量或 CAST 目标类型的范围。请改用范围更大的类型。",
+                        &[&value.to_string()],
+                    )));
+                }
+                converted => converted?,
+            },
             (_, [first, rest @ ..]) => {
                 let number = |value: &Datum| value.number().ok_or_else(too_large);
                 let mut result = number(first)?;
                 for value in rest {
-                    result = arithmetic(op, result, number(value)?)?;
+                    result = calculated(self.engine, op, result, number(value)?)?;
                 }
+                let count = Decimal::whole(values.len() as i128);
                 Datum::Number(match op {
-                    Op::Unsigned if result.units < 0 => return fail(Fault::BelowZero, ""),
+                    Op::Fit(width) => fitted(result, *width)?,
+                    Op::Neg => Decimal { units: result.units.saturating_neg(), ..result },
                     Op::Abs => Decimal { units: result.units.saturating_abs(), ..result },
-                    Op::Round(scale) => result.rescaled(*scale).ok_or_else(too_large)?,
+                    Op::Avg => calculated(self.engine, &Op::Div, result, count)?,
+                    Op::Places(scale) if result.scale < *scale => {
+                        return Err(Stop::Refuse(Refusal::new(
+                            "MySQL may add zeros to {0} as it becomes text. Write CAST(… AS DECIMAL(20, {1})) around it.",
+                            "MySQL 把 {0} 转成文本时可能会补零。请在外面加上 CAST(… AS DECIMAL(20, {1}))。",
+                            &[&result.to_string(), &scale.to_string()],
+                        )));
+                    }
+                    Op::Round(scale) | Op::Places(scale) | Op::Shown(scale) => {
+                        result.rescaled(*scale).ok_or_else(too_large)?
+                    }
                     _ => result,
                 })
             }
@@ -329,13 +362,14 @@ impl Schema {
                 let scaled = number()?.rescaled(scale).ok_or_else(too_large)?;
                 within(Some(scaled), if *is_unsigned { 0 } else { -max }, max)
             }
-            (Type::Text { max_chars }, _) => match plain_text(value)? {
-                text if max_chars.is_some_and(|max| text.chars().count() > max) => {
-                    fail(Fault::TooLong, name)
-                }
-                text => Ok(Datum::Text(text)),
+            (Type::Text { max_chars }, _) => cut_to(&plain_text(value)?, *max_chars, name),
+            (Type::Char { length }, _) => {
+                cut_to(plain_text(value)?.trim_end_matches(' '), Some(*length), name)
+            }
+            (Type::Uuid, _) => match canonical_uuid(&plain_text(value)?) {
+                Some(uuid) => Ok(Datum::Text(uuid)),
+                None => fail(Fault::NotUuid, name),
             },
-            (Type::Uuid, _) => Ok(Datum::Text(canonical_uuid(&plain_text(value)?))),
             (Type::Enum(labels), _) => {
                 let mut labels = labels.iter().map(|label| Datum::Text(label.clone()));
                 let label = labels.find(|label| self.collated(label) == self.collated(value));
@@ -358,36 +392,14 @@ pub(super) fn satisfies(op: &Op, ordering: Ordering) -> bool {
     }
 }
 
-fn arithmetic(op: &Op, a: Decimal, b: Decimal) -> Attempt<Decimal> {
-    // MySQL gives a quotient four more places than its dividend, and PostgreSQL at least as many.
-    let scale = match op {
-        Op::Mul => a.scale + b.scale,
-        Op::Div => a.scale + 4,
-        _ => a.scale.max(b.scale),
-    };
-    let at =
-        |number: Decimal, scale| number.rescaled(scale).map(|it| it.units).ok_or_else(too_large);
-    let units = match op {
-        Op::Div | Op::IntDiv | Op::Rem if b.units == 0 => {
-            return Err(Refusal::unmodelled(&format!("{a} / 0")).into());
-        }
-        Op::Mul => a.units.checked_mul(b.units),
-        Op::Div if at(a, scale + b.scale)?.checked_rem(b.units) != Some(0) => {
-            return Err(Stop::Refuse(Refusal::new(
-                "{} / {} is not exact, and the model does not round quotients. Multiply by a decimal instead.",
-                "{} / {} 除不尽，而模型不会对商做舍入。请改为乘以一个小数。",
-                &[&a.to_string(), &b.to_string()],
-            )));
-        }
-        Op::Div => at(a, scale + b.scale)?.checked_div(b.units),
-        Op::IntDiv => a.units.checked_div(b.units),
-        Op::Rem => at(a, scale)?.checked_rem(at(b, scale)?),
-        Op::Sub => at(a, scale)?.checked_sub(at(b, scale)?),
-        _ => at(a, scale)?.checked_add(at(b, scale)?),
-    };
-    let result =
-        Decimal { units: units.filter(|_| scale <= MAX_SCALE).ok_or_else(too_large)?, scale };
-    Ok(if *op == Op::Div { result.trimmed(a.scale) } else { result })
+/// Fits a text into a column. Both engines cut off trailing spaces without an error.
+fn cut_to(text: &str, max_chars: Option<usize>, name: &str) -> Attempt<Datum> {
+    let end = max_chars.and_then(|max| text.char_indices().nth(max));
+    let (kept, excess) = text.split_at(end.map_or(text.len(), |(place, _)| place));
+    if excess.bytes().any(|letter| letter != b' ') {
+        return fail(Fault::TooLong, name);
+    }
+    Ok(Datum::Text(kept.to_owned()))
 }
 
 /// Copies an expression, with those parts replaced for which `replacement` has one.

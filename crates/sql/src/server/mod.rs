@@ -5,10 +5,12 @@
 
 mod advisory;
 mod answer;
+mod arithmetic;
 mod clock;
 mod evaluate;
 mod ids;
 mod innodb;
+mod like;
 mod modes;
 mod modify;
 mod plan;

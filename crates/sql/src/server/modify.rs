@@ -7,7 +7,7 @@ use super::rows::{Row, overlaid};
 use super::run::{Attempt, Run, Stop, fail};
 use super::select::{Purpose, Scan};
 use crate::tree::{
-    Assignments, Change, Conflict, Datum, Event, Expr, Insert, MAX_ROWS, Refusal, Source,
+    Assignments, Change, Collation, Conflict, Datum, Event, Expr, Insert, MAX_ROWS, Refusal, Source,
 };
 
 impl Run<'_> {
@@ -330,18 +330,20 @@ impl Run<'_> {
         for (nth, (column, value)) in table.columns.iter().zip(row).enumerate() {
             let is_unique =
                 || table.indexes.iter().any(|it| it.is_unique && it.columns.contains(&nth));
-            let is_uncertain = match value {
-                Datum::Null if column.is_required => return fail(Fault::Null, &column.name),
-                // Some types and collations ignore spaces at the end.
-                Datum::Text(text) => text.ends_with(' '),
-                _ => false,
-            };
-            if is_uncertain && is_unique() {
-                return Err(
-                    Refusal::unmodelled(&format!("UNIQUE ({}) = {value}", column.name)).into()
-                );
+            if *value == Datum::Null && column.is_required {
+                return fail(Fault::Null, &column.name);
             }
             let value = self.schema.converted(&column.of_type, value, &column.name)?;
+            // MySQL's older collations ignore spaces at the end.
+            let may_pad = is_unique() || self.schema.collation != Collation::default();
+            if let Datum::Text(text) = &value
+                && text.ends_with(' ')
+                && !self.is_postgres()
+                && may_pad
+                && !column.is_unread
+            {
+                return Err(Refusal::trailing_space(text).into());
+            }
             if matches!(value, Datum::Now | Datum::Time(_)) && is_unique() {
                 self.check_key(number, nth, &value)?;
             }

@@ -157,15 +157,16 @@ impl Schema {
     }
 }
 
-/// Returns the one form of all spellings of a UUID. Any other text stays as it is.
-pub(crate) fn canonical_uuid(text: &str) -> String {
+/// Returns the one form of all spellings of a UUID. A hyphen may follow any group of four digits.
+pub(crate) fn canonical_uuid(text: &str) -> Option<String> {
     let bare = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(text);
     let mut digits = bare.replace('-', "").to_ascii_lowercase();
-    if digits.len() != 32 || !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
-        return text.to_owned();
+    let is_grouped = bare.split('-').all(|group| !group.is_empty() && group.len() % 4 == 0);
+    if !is_grouped || digits.len() != 32 || !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
+        return None;
     }
     for place in [20, 16, 12, 8] {
         digits.insert(place, '-');
     }
-    digits
+    Some(digits)
 }

@@ -32,7 +32,7 @@ pub(crate) use stand_in::{Formula, Term};
 pub use statement::Sql;
 pub(crate) use statement::{
     Action, Advisory, Assignments, Busy, Change, Command, Conflict, Expr, Insert, Join, Op, Order,
-    Returned, Select, Shape, Source, Strength,
+    Returned, Select, Shape, Source, Strength, Width,
 };
 pub(crate) use table_lock::{TableLock, TableMode};
 pub(crate) use time::{DAY, Time, Timing, YEARS};

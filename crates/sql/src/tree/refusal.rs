@@ -1,5 +1,6 @@
 //! The answer to SQL that the model cannot judge.
 
+use std::fmt::Display;
 use std::hash::{Hash, Hasher};
 
 use faultline_kernel::text::{Lang, Short, fill};
@@ -31,6 +32,8 @@ pub(crate) enum Cause {
     MissingTable,
     SchemaTooLarge,
     MixedTypes,
+    /// The same, before the sentence has been given the SQL that it is about.
+    UnquotedTypes,
     /// SQL that a server may well accept.
     Unmodelled,
     Other,
@@ -61,6 +64,17 @@ impl Refusal {
         Refusal { cause, ..self }
     }
 
+    /// Quotes the SQL whose types are refused, unless a smaller part of it is quoted already.
+    pub(crate) fn within(mut self, sql: impl Display) -> Refusal {
+        if self.cause == Cause::UnquotedTypes {
+            let sql = Short(&sql.to_string()).to_string();
+            (self.en, self.zh) =
+                (format!("In `{sql}`, {}", self.en), format!("`{sql}`：{}", self.zh));
+            self.cause = Cause::MixedTypes;
+        }
+        self
+    }
+
     /// Marks the file as written for the other engine.
     pub(crate) fn leaving_out(self, reason: Refusal) -> Refusal {
         Refusal { is_for_other_engine: true, left_out: Some(Box::new(reason)), ..self }
@@ -75,6 +89,14 @@ impl Refusal {
             &[&Short(sql).to_string(), step.en, step.zh],
         )
         .because(Cause::Unmodelled)
+    }
+
+    pub(crate) fn trailing_space(text: &str) -> Refusal {
+        Refusal::new(
+            "'{}' ends with a space, which some types and collations ignore. That is not modelled: remove the trailing space.",
+            "'{}' 以空格结尾，而有的类型和排序规则会忽略末尾空格，模型不支持。请去掉末尾的空格。",
+            &[&Short(text).to_string()],
+        )
     }
 
     pub(crate) fn too_many_rows(table: &str) -> Refusal {

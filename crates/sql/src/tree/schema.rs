@@ -12,6 +12,8 @@ pub struct Schema {
     /// The collation of all text columns.
     pub collation: Collation,
     pub tables: Vec<Table>,
+    /// The names and labels of the enums. One that a column spells out has no name.
+    pub enums: Vec<(String, Vec<String>)>,
     /// The timing of all calls and `never` queries.
     pub timing: Timing,
     /// The lines and texts of the fixed times that may meet the clock, for a refusal to point at.
@@ -108,8 +110,14 @@ pub enum Type {
     Text {
         max_chars: Option<usize>,
     },
+    /// Text that is stored without its trailing spaces.
+    Char {
+        length: usize,
+    },
     Enum(Vec<String>),
-    Timestamp,
+    Timestamp {
+        has_zone: bool,
+    },
     Date,
     /// Any value, stored as it is: JSON, or a column of a typed table.
     Opaque,

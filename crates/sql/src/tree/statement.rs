@@ -42,9 +42,22 @@ pub enum Op {
     /// PostgreSQL's division of integers, which drops the rest.
     IntDiv,
     Rem,
-    /// MySQL's check that arithmetic on an unsigned integer does not go below zero.
-    Unsigned,
+    /// The check that a result fits the type in which the server computes it.
+    Fit(Width),
+    /// A decimal of MySQL as text would show it, with so many places.
+    Places(u8),
+    /// A quotient of MySQL as its client gets it, rounded to so many places.
+    Shown(u8),
+    Neg,
     Abs,
+    /// A text and a pattern, in which this character escapes the next.
+    Like(Option<char>),
+    /// The check that a text beside a `CHAR` has no trailing space, which would count for `TEXT` and not for `VARCHAR`.
+    Unpadded,
+    /// The place of a label among these.
+    Rank(Vec<String>),
+    /// The label at a place among these.
+    Label(Vec<String>),
     /// The number of characters in a text.
     Length,
     Lower,
@@ -61,19 +74,37 @@ pub enum Op {
     Cast(Type),
     /// A time, plus months, plus seconds.
     Shift,
+    AddDays,
+    SubDays,
     LastInsertId,
     Count,
     CountDistinct,
     Sum,
+    Avg,
     Min,
     Max,
     /// A sort key that puts rows in any order.
     Random,
 }
 
+/// The type in which a server computes with whole numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Width {
+    SmallInt,
+    Int,
+    BigInt,
+    Unsigned,
+    /// `DOUBLE PRECISION`, as far as it is exact.
+    Double,
+}
+
 impl Op {
+    pub(crate) fn compares(&self) -> bool {
+        matches!(self, Op::Eq | Op::Ne | Op::Lt | Op::Le | Op::Gt | Op::Ge)
+    }
+
     pub(crate) fn is_aggregate(&self) -> bool {
-        matches!(self, Op::Count | Op::CountDistinct | Op::Sum | Op::Min | Op::Max)
+        matches!(self, Op::Count | Op::CountDistinct | Op::Sum | Op::Avg | Op::Min | Op::Max)
     }
 }
 

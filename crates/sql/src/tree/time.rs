@@ -28,6 +28,8 @@ pub struct Timing {
     pub orders_readings: bool,
     /// The seconds of their sleeps and lock timeouts.
     pub pauses: u32,
+    /// Whether a dump has its times in another zone than UTC.
+    pub is_local: bool,
 }
 
 impl Timing {

@@ -1,6 +1,6 @@
 //! Lists the parts of a statement, however deep they lie.
 
-use super::{Action, Expr, Select, Source};
+use super::{Action, Expr, Op, Select, Source};
 
 /// A table, and one of its columns.
 pub(crate) type Place = (usize, usize);
@@ -59,6 +59,16 @@ impl Action {
         }
         stored.extend(others.into_iter().map(|expr| (expr, None)));
         stored
+    }
+
+    /// Lets a query of MySQL give all the places of its quotients, as it does to the server's own variables.
+    pub(crate) fn keep_places(&mut self) {
+        let Action::Select(query) = self else { return };
+        for item in &mut query.items {
+            if let Expr::Apply(Op::Shown(_), quotient) = item {
+                *item = quotient.remove(0);
+            }
+        }
     }
 
     /// Returns the table of an `INSERT`, an `UPDATE` or a `DELETE`.

@@ -12,6 +12,7 @@ const BIGINT: Type = Type::Integer { min: i64::MIN as i128, max: i64::MAX as i12
 pub(super) fn schema(tables: &[Table]) -> Schema {
     Schema {
         dates: Vec::new(),
+        enums: Vec::new(),
         has_table_locks: false,
         engine: Engine::Postgres,
         collation: tree::Collation::Exact,

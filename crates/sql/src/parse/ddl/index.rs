@@ -60,7 +60,7 @@ impl Definitions {
                 &[],
             );
         }
-        let (names, mut columns, mut cased) = (Names::default(), Vec::new(), Vec::new());
+        let (names, mut columns, mut cased) = (Names::of_setup(), Vec::new(), Vec::new());
         let mut lower = Lower::new(&self.schema, &names);
         lower.enter(table, None, false)?;
         for part in &create.columns {

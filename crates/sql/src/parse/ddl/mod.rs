@@ -16,7 +16,6 @@ pub(super) use sift::{
 };
 
 use super::findings::Findings;
-use super::kind::Kind;
 use super::lexer::{self, Class, Lexeme, after, spelled};
 use super::lower::{self, Names, lowercase, simple, table_named};
 use super::routine::Routines;
@@ -39,7 +38,6 @@ struct Definitions {
     /// A table's first index has no columns until it gets a primary key.
     schema: Schema,
     references: Vec<Reference>,
-    enums: Vec<(String, Vec<String>)>,
     database_collation: Collation,
     /// Whether the setup has `CREATE COLLATION`, so that no name is one of MySQL's.
     has_own_collations: bool,
@@ -116,7 +114,7 @@ pub(super) fn whole(statements: &[&[Lexeme]], engine: Engine) -> Read<Recipe> {
     findings.verdict()?;
     let mut setup = Vec::new();
     for (statement, widths) in others {
-        let (command, _) = lower::command(&schema, &Names::default(), statement, Some(&widths))?;
+        let (command, _) = lower::command(&schema, &Names::of_setup(), statement, Some(&widths))?;
         if !matches!(
             command.action,
             Action::Insert(_) | Action::Change(_) | Action::Select(_) | Action::Commit
@@ -181,11 +179,11 @@ impl Definitions {
             dates: Vec::new(),
             has_table_locks: false,
             tables: Vec::new(),
+            enums: Vec::new(),
         };
         Definitions {
             schema,
             references: Vec::new(),
-            enums: Vec::new(),
             database_collation: collation::of_database(statements),
             has_own_collations: statements
                 .iter()
@@ -210,7 +208,7 @@ impl Definitions {
                 .iter()
                 .filter(|label| label.class == Class::Text)
                 .map(|label| label.text.clone());
-            self.enums.push((name.text.to_lowercase(), labels.collect()));
+            self.schema.enums.push((name.text.to_lowercase(), labels.collect()));
             return Ok(true);
         } else if !starts(&[
             "CREATE TABLE",
@@ -397,7 +395,7 @@ impl Definitions {
         let is_deferred = timing.contains("INITIALLY DEFERRED");
         let parent = table_named(&self.schema, foreign_table)?;
         let kind = |table: usize, column: usize| {
-            Kind::of(&self.schema.tables[table].columns[column].of_type, self.schema.engine)
+            self.schema.kind(&self.schema.tables[table].columns[column].of_type)
         };
         let (columns, indexes) =
             (&self.schema.tables[parent].columns, &self.schema.tables[parent].indexes);
@@ -411,7 +409,10 @@ impl Definitions {
             };
         match indexes.iter().enumerate().find(is_meant) {
             Some((index, key)) => {
-                kind(table, column).with(kind(parent, key.columns[0]))?;
+                let common = self.schema.common(kind(table, column), kind(parent, key.columns[0]));
+                common.map_err(|refusal| {
+                    refusal.within(format_args!("REFERENCES {foreign_table}"))
+                })?;
                 Ok(ForeignKey { column, parent, index, is_deferred })
             }
             _ => refuse(

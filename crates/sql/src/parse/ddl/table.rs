@@ -5,7 +5,6 @@ use sqlparser::ast::{self, ColumnOption, TableConstraint};
 
 use super::super::clauses::sort_key;
 use super::super::column::{is_serial, value_type};
-use super::super::kind::{Kind, assigned};
 use super::super::lower::{
     Lower, Names, column_named, defined_twice, line_of, lowercase, simple, table_named,
 };
@@ -126,16 +125,13 @@ impl Definitions {
             if column_named(&self.schema, table, name).is_ok() {
                 return Err(defined_twice(&name.value).at(line));
             }
-            let of_type = match self
-                .enums
-                .iter()
-                .find(|(name, _)| data_type.to_string().eq_ignore_ascii_case(name))
+            let of_type =
+                value_type(data_type, &self.schema).map_err(|refusal| refusal.at(line))?;
+            if let Type::Enum(labels) = &of_type
+                && self.schema.enums.iter().all(|(_, known)| known != labels)
             {
-                Some((_, labels)) => Type::Enum(labels.clone()),
-                None => {
-                    value_type(data_type, self.schema.engine).map_err(|refusal| refusal.at(line))?
-                }
-            };
+                self.schema.enums.push((String::new(), labels.clone()));
+            }
             let column = Column {
                 name: lowercase(name),
                 of_type,
@@ -165,7 +161,7 @@ impl Definitions {
             }
             if matches!(
                 self.schema.tables[table].columns[place].of_type,
-                Type::Text { .. } | Type::Uuid | Type::Enum(_)
+                Type::Text { .. } | Type::Char { .. } | Type::Uuid | Type::Enum(_)
             ) {
                 self.collations.push((collation, line_of(name)));
             }
@@ -191,19 +187,16 @@ impl Definitions {
         name: Option<&ast::Ident>,
         option: &ColumnOption,
     ) -> Read<()> {
-        let kind = Kind::of(&self.schema.tables[table].columns[place].of_type, self.schema.engine);
+        let value = |expr| Lower::new(&self.schema, &Names::of_setup()).stored(expr, table, place);
         match option {
             ColumnOption::Null | ColumnOption::Comment(_) => {}
             ColumnOption::NotNull => self.schema.tables[table].columns[place].is_required = true,
             ColumnOption::Default(expr) => {
-                let default =
-                    assigned(Lower::new(&self.schema, &Names::default()).expr(expr)?, kind)?;
+                let default = value(expr)?;
                 self.schema.tables[table].columns[place].default = default;
             }
             ColumnOption::OnUpdate(expr) => {
-                let value =
-                    assigned(Lower::new(&self.schema, &Names::default()).expr(expr)?, kind)?;
-                forbid(&[(value != Expr::Value(Datum::Now), "ON UPDATE")])?;
+                forbid(&[(value(expr)? != Expr::Value(Datum::Now), "ON UPDATE")])?;
                 self.schema.tables[table].columns[place].is_stamped = true;
             }
             ColumnOption::PrimaryKey(key) => self.primary_key(table, name, key, Some(place))?,
@@ -350,7 +343,7 @@ impl Definitions {
         check: &ast::CheckConstraint,
     ) -> Read<()> {
         let ast::CheckConstraint { name, expr, no_inherit: _, enforced } = check;
-        let names = Names::default();
+        let names = Names::of_setup();
         let mut lower = Lower::new(&self.schema, &names);
         lower.enter(table, None, false)?;
         let condition = lower.condition(expr)?;

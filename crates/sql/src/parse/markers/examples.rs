@@ -156,11 +156,13 @@ fn invented(of_type: &Type, nth: usize) -> String {
     match of_type {
         Type::Bool => "TRUE".into(),
         Type::Integer { .. } | Type::Decimal { .. } => (nth + 1).to_string(),
-        Type::Text { .. } => format!("'{}'", char::from(b'a' + (nth % 26) as u8)),
+        Type::Text { .. } | Type::Char { .. } => {
+            format!("'{}'", char::from(b'a' + (nth % 26) as u8))
+        }
         Type::Enum(labels) => {
             Datum::Text(labels.iter().cycle().nth(nth).cloned().unwrap_or_default()).literal()
         }
-        Type::Timestamp => "'2025-01-01 12:00:00'".into(),
+        Type::Timestamp { .. } => "'2025-01-01 12:00:00'".into(),
         Type::Date => "'2025-01-01'".into(),
         Type::Uuid => format!("'00000000-0000-4000-8000-{:012}'", nth + 1),
         Type::Opaque => "'{}'".into(),

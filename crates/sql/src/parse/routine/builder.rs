@@ -1,7 +1,7 @@
 //! Lowers a routine's body to the steps of one call.
 
 use super::super::findings::Findings;
-use super::super::kind::{Kind, Typed};
+use super::super::kind::Typed;
 use super::super::lexer::{Lexeme, ROW_COUNT_NAME, spelled};
 use super::super::lower::Names;
 use super::super::tree::{
@@ -248,6 +248,7 @@ impl<'b> Builder<'b> {
             _ if self.schema.engine == Engine::MySql => {}
             Some(Type::Decimal { digits, .. }) => *digits = None,
             Some(Type::Text { max_chars }) => *max_chars = None,
+            Some(Type::Char { length }) => *length = usize::MAX,
             _ => {}
         }
         Ok(())
@@ -274,14 +275,16 @@ impl<'b> Builder<'b> {
             _ => false,
         });
         // `LIMIT` and timeouts need a number that is known now.
-        if let (Expr::Value(fixed @ Datum::Number(number)), Kind::Int) = &value
+        if let (Expr::Value(fixed @ Datum::Number(number)), kind) = &value
+            && kind.is_integer()
             && let Some(Type::Integer { min: min @ ..0, max }) = self.variables[slot].of_type
             && (min..=max).contains(&number.units)
             && !changes
             && (self.is_outermost() || !parameter.is_output)
         {
+            let declared = self.names.variables[slot].1;
             self.forget(name);
-            self.names.arguments.push((name.clone(), fixed.clone()));
+            self.names.arguments.push((name.clone(), (fixed.clone(), Some(declared))));
             return Ok(());
         }
         self.assign(slot, value)

@@ -38,12 +38,13 @@ impl<'b> Builder<'b> {
     pub(super) fn lowered(&mut self, sql: Phrase) -> Read<(Command, Vec<Kind>)> {
         let sql = self.resolved(sql)?;
         let (mut command, kinds) = lower::command(self.schema, &self.names, &sql, None)?;
+        command.action.keep_places();
         // Printed as `5`, the value of a NUMERIC would be divided like an integer.
         if self.is_postgres() && mentions(&sql, "/") {
             for nth in 1..command.text.len() {
                 if command.text[nth - 1]
                     .1
-                    .is_some_and(|slot| self.names.variables[slot].1 == Kind::Decimal)
+                    .is_some_and(|slot| self.names.variables[slot].1 == Kind::Decimal(0))
                 {
                     command.text[nth].0.insert_str(0, "::numeric");
                 }

@@ -158,7 +158,9 @@ impl<'b> Builder<'b> {
             ("tg_table_name", table),
             ("tg_table_schema", schema),
         ];
-        let facts = facts.map(|(name, value)| (name.to_owned(), Datum::Text(value.to_owned())));
+        let facts = facts.map(|(name, value)| {
+            (name.to_owned(), (Datum::Text(value.to_owned()), Some(Kind::Text)))
+        });
         callee.names.arguments.extend(facts.into_iter().filter(|_| self.is_postgres()));
         let mut lower = || {
             if let condition @ [first, ..] = trigger.condition() {
@@ -223,7 +225,8 @@ impl<'b> Builder<'b> {
             let nth = row.new.iter().position(|own| *own == slot)?;
             Some(&self.schema.tables[row.table].columns[nth])
         });
-        let takes_any = matches!(self.names.variables[slot].1, Kind::Text | Kind::Json);
+        let takes_any =
+            matches!(self.names.variables[slot].1, Kind::Text | Kind::Char | Kind::Opaque);
         let is_passed = column.is_some_and(|column| column.is_unread)
             && takes_any
             && is_harmless(value)

@@ -1,7 +1,7 @@
 //! The expressions of `IF`, assignments and `RETURN`. One that needs the server becomes a `SELECT`.
 
-use super::super::kind::{Kind, Typed};
-use super::super::lexer::Lexeme;
+use super::super::kind::Typed;
+use super::super::lexer::{Lexeme, spelled};
 use super::super::lower::Lower;
 use super::super::tokens;
 use super::super::tree::{Datum, Enclosing, Expr, Step};
@@ -148,8 +148,8 @@ impl Builder<'_> {
                 self.land(&std::mem::take(&mut misses));
             }
             for part in parts(alternative, "AND") {
-                let (holds, kind) = self.value(part, None)?;
-                Kind::truth(self.schema.engine).with(kind)?;
+                let holds = self.schema.condition(self.value(part, None)?);
+                let holds = holds.map_err(|refusal| refusal.within(spelled(part)))?;
                 misses.push(self.unless(holds));
             }
         }

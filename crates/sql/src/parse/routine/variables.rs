@@ -2,10 +2,10 @@
 
 use sqlparser::ast;
 
-use super::super::kind::{Kind, Typed, assigned};
+use super::super::kind::{Kind, Typed};
 use super::super::lexer::{self, Class, Lexeme, ROW_COUNT_NAME, after, is_phrase, spelled};
 use super::super::lower::{defined_twice, find_table};
-use super::super::tree::{Expr, Op, Step, Table, Type};
+use super::super::tree::{Expr, Op, Refusal, Step, Table, Type};
 use super::super::{column, domains, tokens};
 use super::builder::Builder;
 use super::phrase::{Phrase, begins, cut, eat, is_any, name_of, path, variable, written};
@@ -40,7 +40,7 @@ impl<'b> Builder<'b> {
     }
 
     pub(in crate::parse) fn add(&mut self, name: &str, of_type: Option<Type>) -> usize {
-        let kind = of_type.as_ref().map_or(Kind::Any, |known| Kind::of(known, self.schema.engine));
+        let kind = of_type.as_ref().map_or(Kind::Any, |known| self.schema.kind(known));
         self.names.variables.push((name.to_owned(), kind));
         self.variables.push(Variable { name: name.to_owned(), of_type });
         self.variables.len() - 1
@@ -161,8 +161,6 @@ impl<'b> Builder<'b> {
         if begins(rest, "% [") {
             let found = is_phrase(rest, "% TYPE").then(copied).flatten();
             return found.map_or_else(|| unmodelled(spelled(of_type)), Ok);
-        } else if let Some(labels) = self.labels(&name) {
-            return Ok(Type::Enum(labels));
         }
         let (bare, charset) = cut(of_type, "CHARSET").unwrap_or((of_type, &[]));
         let is_unicode = matches!(charset, [name] if is_any(name, "utf8 utf8mb3 utf8mb4"));
@@ -173,51 +171,28 @@ impl<'b> Builder<'b> {
             &written("CAST(NULL AS {})", &[&of_type], self.line),
             self.schema.engine,
         ) {
-            Ok(ast::Expr::Cast { data_type, .. }) => {
-                column::value_type(&data_type, self.schema.engine)
-            }
+            Ok(ast::Expr::Cast { data_type, .. }) => column::value_type(&data_type, self.schema),
             _ => unmodelled(spelled(&of_type)),
         }
     }
 
-    /// Finds the labels of an enum that the setup creates.
-    fn labels(&self, name: &str) -> Option<Vec<String>> {
-        lexer::statements(self.routines.setup).into_iter().find_map(|statement| {
-            let mut rest = after(statement, "CREATE TYPE")?;
-            let is_meant = path(&mut rest).ok()?.rsplit('.').next() == name.rsplit('.').next();
-            let labels = after(rest, "AS ENUM")?.iter().filter(|label| label.class == Class::Text);
-            is_meant.then(|| labels.map(|label| label.text.clone()).collect())
-        })
-    }
-
-    /// Passes the cast of a label to its enum, as in `'paid'::public.status`.
-    fn after_enum_cast<'l>(&self, label: &Lexeme, rest: Phrase<'l>) -> Option<Phrase<'l>> {
-        let mut rest = after(rest, "::")?;
-        self.labels(&path(&mut rest).ok()?)?.contains(&label.text).then_some(rest)
-    }
-
     /// Converts a value to the type of a variable, as an assignment does.
     pub(super) fn converted(&mut self, slot: usize, value: Typed) -> Read<Expr> {
-        let kind = &mut self.names.variables[slot].1;
-        let Some(of_type) = self.variables[slot].of_type.clone() else {
-            if self.needed.has(&self.variables[slot].name) {
-                *kind = kind.with(value.1)?;
-            } else {
-                *kind = value.1;
-            }
+        let (kind, Variable { name, of_type }) =
+            (&mut self.names.variables[slot].1, &self.variables[slot]);
+        let quoted = |refusal: Refusal| refusal.within(format_args!("{name} := …"));
+        let Some(of_type) = of_type.clone() else {
+            let earlier = if self.needed.has(name) { *kind } else { Kind::Any };
+            *kind = self.schema.common(earlier, value.1).map_err(quoted)?;
             return Ok(value.0);
         };
-        let is_whole = (value.1 == *kind || (value.1, *kind) == (Kind::Uuid, Kind::Text))
-            && matches!(
-                of_type,
-                Type::Bool
-                    | Type::Timestamp
-                    | Type::Opaque
-                    | Type::Uuid
-                    | Type::Text { max_chars: None }
-            );
-        let is_kept = is_whole || matches!(of_type, Type::Decimal { digits: None, .. });
-        let value = assigned(value, *kind)?;
+        let is_kept = match of_type {
+            Type::Bool | Type::Opaque | Type::Uuid => value.1 == *kind,
+            Type::Timestamp { .. } => value.1.is_time(),
+            Type::Text { max_chars: None } => value.1.is_text() || value.1 == Kind::Uuid,
+            _ => matches!(of_type, Type::Decimal { digits: None, .. }),
+        };
+        let value = self.schema.assigned(value, *kind).map_err(quoted)?;
         Ok(if is_kept { value } else { Expr::Apply(Op::Cast(of_type), vec![value]) })
     }
 
@@ -282,11 +257,6 @@ impl<'b> Builder<'b> {
                 lexemes.extend(written(")", &[], first.line));
             } else if name == "found" && self.slot(&name).is_some() {
                 lexemes.push(variable(&name, first));
-            } else if first.class == Class::Text
-                && let Some(later) = self.after_enum_cast(first, later)
-            {
-                lexemes.push(first.clone());
-                rest = later;
             } else if name == ROW_COUNT_NAME {
                 lexemes.push(variable(COUNT, first));
             } else if name.starts_with('@') {

@@ -205,21 +205,22 @@ impl<'a> Run<'a> {
         for column in narrowing {
             let is_compared = &mut |part: &Expr| {
                 let Expr::Apply(op, sides) = part else { return false };
-                matches!(
-                    op,
-                    Op::Eq | Op::Ne | Op::In | Op::IsNull | Op::Lt | Op::Le | Op::Gt | Op::Ge
-                ) && sides[0] == Expr::Column(column)
+                (op.compares() || matches!(op, Op::In | Op::IsNull | Op::Like(_)))
+                    && sides[0] == Expr::Column(column)
             };
             if scan.filter.conjuncts().iter().any(|it| as_test(it).is_none() && it.any(is_compared))
             {
                 return Err(uncertain_locks(
-                    &format!("{} OR / NOT / IS NULL", name(column)),
+                    &format!("{} OR / NOT / IS NULL / LIKE", name(column)),
                     BY_KEY,
                 ));
             }
-            let sorts = scan.order.first().is_some_and(|order| order.by == Expr::Column(column));
+            let first = scan.order.first().map(|order| &order.by);
+            // An index has an enum in the order of its labels, and the model's in that of their texts.
+            let ranks = matches!(first, Some(Expr::Apply(Op::Rank(_), of)) if of[..] == [Expr::Column(column)]);
+            let sorts = ranks || first == Some(&Expr::Column(column));
             let is_followed =
-                scan.order.len() == 1 && used.columns.get(plan.depth) == Some(&column);
+                !ranks && scan.order.len() == 1 && used.columns.get(plan.depth) == Some(&column);
             if sorts && !is_followed && scan.limit.is_some() {
                 return Err(uncertain_locks(
                     &format!("ORDER BY {} … LIMIT", name(column)),

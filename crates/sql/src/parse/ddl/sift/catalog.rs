@@ -268,9 +268,22 @@ impl<'l> Catalog<'l> {
                 return None;
             }
             ("ALTER", "TYPE") => {
-                let label = skip(after(rest, "ADD VALUE")?, "IF NOT EXISTS").get(..1)?;
-                let (_, labels) = self.enums.iter_mut().find(|(known, _)| *known == own)?;
-                labels.extend(compose(&label[0], ",{}", &[label]));
+                let (label, beside) =
+                    skip(after(rest, "ADD VALUE")?, "IF NOT EXISTS").split_first()?;
+                let (_, list) = self.enums.iter_mut().find(|(known, _)| *known == own)?;
+                let mut labels = items(list);
+                let place = |label: &Lexeme| {
+                    labels.iter().position(|own| matches!(own, [own] if own.text == label.text))
+                };
+                let nth = match beside {
+                    _ if place(label).is_some() => return has(rest, "IF NOT EXISTS").then_some(()),
+                    [] => labels.len(),
+                    [side, other] if side.is("BEFORE") => place(other)?,
+                    [side, other] if side.is("AFTER") => place(other)? + 1,
+                    _ => return None,
+                };
+                labels.insert(nth, std::slice::from_ref(label));
+                *list = labels.join(&compose(label, ",", &[])[..]);
             }
             ("CREATE", "VIEW" | "FUNCTION" | "PROCEDURE" | "AGGREGATE" | "DOMAIN") => {
                 self.code.push(code(Runs::Named(unqualified(&own).to_owned())))

@@ -2,7 +2,6 @@
 
 use sqlparser::ast;
 
-use super::super::super::kind::{Kind, assigned};
 use super::catalog::not_modelled;
 use super::draft::{Constraint, Field};
 use super::lexer::{Class, Lexeme, after, spelled};
@@ -188,7 +187,7 @@ impl Sieve<'_> {
 
     /// Tests whether the model can read the setup's values for the newest column.
     fn check_values(&self, table: usize, field: &Field) -> Read<()> {
-        let (schema, names) = (&self.definitions.schema, Names::default());
+        let (schema, names) = (&self.definitions.schema, Names::of_setup());
         let Some(column) = schema.tables[self.newest()].columns.last() else { return Ok(()) };
         let writes = self.catalog.writes.iter().filter(|write| write.table == table);
         for value in
@@ -198,10 +197,8 @@ impl Sieve<'_> {
                 &self.catalog.plain_value(value, &column.of_type),
                 schema.engine,
             )?;
-            assigned(
-                Lower::new(schema, &names).expr(&value)?,
-                Kind::of(&column.of_type, schema.engine),
-            )?;
+            schema
+                .assigned(Lower::new(schema, &names).expr(&value)?, schema.kind(&column.of_type))?;
         }
         Ok(())
     }

@@ -127,6 +127,12 @@ pub(super) fn setup(
         passed: Passed { housekeeping: catalog.housekeeping.clone(), ..Passed::default() },
         findings,
     };
+    let texts = |labels: &[Lexeme]| {
+        labels.iter().filter(|label| !label.is(",")).map(|label| label.text.clone()).collect()
+    };
+    let enums = catalog.enums.iter().map(|(name, labels)| (name.clone(), texts(labels)));
+    sieve.definitions.schema.enums = enums.collect();
+    sieve.definitions.schema.timing.is_local = catalog.has_local_times();
     if engine == Engine::MySql {
         sieve.definitions.schema.collation = Collation::default();
     }
@@ -252,7 +258,7 @@ impl Sieve<'_> {
         }
         let plain = catalog.plain_write(write, table, &self.opaque[write.table]);
         let (mut command, _) =
-            self.or_refuse(lower::command(schema, &lower::Names::default(), &plain, None), line)?;
+            self.or_refuse(lower::command(schema, &lower::Names::of_setup(), &plain, None), line)?;
         let mut foreign_keys =
             draft.constraints.iter().filter(|constraint| begins(&constraint.body, "FOREIGN"));
         command.is_restored = write.is_restored || foreign_keys.any(|key| key.body[0].line > line);

@@ -1,5 +1,7 @@
 //! The statements that fill the tables.
 
+use super::super::super::kind::time;
+use super::super::super::stores::stores;
 use super::catalog::{Catalog, Runs};
 use super::dump::dumped_time;
 use super::lexer::{Class, Lexeme, spelled};
@@ -77,7 +79,7 @@ impl<'l> Catalog<'l> {
     /// Writes a statement for the table as it is modelled. `opaque` are the columns whose values are only stored.
     pub(super) fn plain_write(&self, write: &Write, table: &Table, opaque: &[String]) -> Phrase {
         let (Some(first), Some((_, rest))) = (write.rows.first(), written(write.statement)) else {
-            return self.respelled(write.statement);
+            return self.respelled(&with_stored_values(write.statement, opaque));
         };
         let at = &write.statement[0];
         let comma = like(at, Class::Sign, ",");
@@ -113,16 +115,40 @@ impl<'l> Catalog<'l> {
         )
     }
 
+    /// Tells whether this is a dump whose times have an offset from UTC.
+    pub(super) fn has_local_times(&self) -> bool {
+        let has_offset = |value: &Lexeme| {
+            let zone = value.text.get(19..).and_then(|rest| rest.split_once(['+', '-']));
+            dumped_time(&value.text).is_some_and(|(seconds, _)| time(seconds).is_some())
+                && zone.is_some_and(|(_, offset)| offset != "00")
+        };
+        self.is_dump && self.writes.iter().flat_map(|write| write.statement).any(has_offset)
+    }
+
     pub(super) fn plain_value(&self, value: &[Lexeme], of_type: &Type) -> Phrase {
         let mut value = self.respelled(value);
         // A dump has its times in the server's zone, in which the transactions' times are read too.
-        if let ([time], Type::Timestamp, true) = (&mut value[..], of_type, self.is_dump)
+        if let ([time], Type::Timestamp { .. }, true) = (&mut value[..], of_type, self.is_dump)
             && let Some((seconds, _)) = dumped_time(&time.text)
         {
             time.text = seconds.to_owned();
         }
         value
     }
+}
+
+/// Turns the values that a `SET` gives to the `opaque` columns into text.
+fn with_stored_values(statement: &[Lexeme], opaque: &[String]) -> Phrase {
+    let mut plain = statement.to_vec();
+    for store in stores(statement, |_| Some((0, Vec::new()))).iter().rev() {
+        if let Some(start) = store.value.first().and_then(|first| statement.element_offset(first))
+            && store.is_assignment
+            && opaque.contains(&store.column)
+        {
+            plain.splice(start..start + store.value.len(), stored(store.value));
+        }
+    }
+    plain
 }
 
 /// Turns any value into text.
