@@ -146,6 +146,8 @@ fn main() -> ExitCode {
             transactions::choices::policies_are_passed_over_only_where_they_bind_nobody,
             transactions::slips::no_slip_that_postgresql_rejects_is_read,
             transactions::clock::times_and_modes_are_as_in_postgresql,
+            transactions::typing::every_row_of_the_table_is_as_in_postgresql,
+            transactions::typing::random_expressions_and_files_are_as_in_postgresql,
             transactions::verdicts::verdicts_agree_with_the_results_of_postgresql,
         },
         // Only `make fidelity` names a MySQL. Elsewhere these are not listed, so CI ignores nothing.
@@ -160,6 +162,8 @@ fn main() -> ExitCode {
                 transactions::routines::routines_run_as_in_mysql,
                 transactions::choices::a_random_order_takes_the_rows_that_mysql_takes,
                 transactions::clock::times_and_modes_are_as_in_mysql,
+                transactions::typing::every_row_of_the_table_is_as_in_mysql,
+                transactions::typing::random_expressions_and_files_are_as_in_mysql,
                 transactions::mysql_session::counts_and_variables_are_as_in_mysql,
                 transactions::collations::spellings_that_a_language_compares_otherwise_are_refused,
                 transactions::collations::the_table_of_spellings_is_that_of_mysql,

@@ -166,11 +166,16 @@ fn is_same(ours: &Answer, theirs: &Response, sql: &str) -> bool {
     }
 }
 
-fn is_shown_as(value: &Datum, text: &str) -> bool {
+pub(super) fn is_shown_as(value: &Datum, text: &str) -> bool {
     match value {
         Datum::Now | Datum::Uuid(..) => text != "NULL",
         Datum::Bool(truth) => text == if *truth { "t" } else { "f" },
-        Datum::Text(value) | Datum::Time(value) => value == text,
+        // The model shows no padding of a CHAR, no zone, and a time of day for a date.
+        Datum::Text(value) => value == text || value == text.trim_end_matches(' '),
+        Datum::Time(value) if value.contains('~') => text != "NULL",
+        Datum::Time(value) => {
+            value == text.trim_end_matches("+00") || value.strip_suffix(" 00:00:00") == Some(text)
+        }
         Datum::Null => text == "NULL",
         Datum::Number(number) => amount(&number.to_string()) == amount(text),
     }

@@ -19,6 +19,7 @@ pub(crate) mod recipes;
 pub(crate) mod routines;
 pub(crate) mod schemas;
 pub(crate) mod slips;
+pub(crate) mod typing;
 pub(crate) mod verdicts;
 
 use faultline_sql::Engine;

@@ -140,9 +140,14 @@ impl Real {
         self.dialect.unlock_all
     }
 
+    /// Runs a statement outside the sessions.
+    pub(super) fn respond(&mut self, sql: &str) -> Response {
+        (self.observer)(sql)
+    }
+
     /// Runs a statement that must succeed, outside the sessions.
     pub(super) fn ask(&mut self, sql: &str) -> Vec<Vec<String>> {
-        match (self.observer)(sql) {
+        match self.respond(sql) {
             Response::Rows(rows) => rows,
             Response::Count(_) => Vec::new(),
             Response::Error(code) => panic!("error {code} for {sql}"),
