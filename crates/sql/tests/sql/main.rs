@@ -13,6 +13,7 @@ mod routines;
 mod schemas;
 mod search;
 mod slips;
+mod typing;
 mod values;
 
 use std::path::Path;

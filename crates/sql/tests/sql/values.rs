@@ -14,7 +14,7 @@ const SHOP: &str = "
 
 /// Checks lines of `SQL => answer`, or `SQL => PostgreSQL's | MySQL's`, each on a fresh server.
 #[track_caller]
-fn check(engines: &[Engine], setup: &str, cases: &str) {
+pub(super) fn check(engines: &[Engine], setup: &str, cases: &str) {
     for &engine in engines {
         for (sql, answers) in cases.lines().filter_map(|line| line.trim().split_once(" => ")) {
             let (postgres, mysql) = answers.split_once(" | ").unwrap_or((answers, answers));

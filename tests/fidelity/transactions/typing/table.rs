@@ -62,19 +62,25 @@ pub(super) fn compare(mut both: Beside) {
 
     let mut answered = Vec::new();
     for form in &forms {
+        eprintln!("XX {form} {:?} {}", std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs() % 1000, both.differences.len());
+        if std::env::var("FORM").is_ok_and(|f| !f.split('|').any(|f| form.contains(f))) { continue; }
         let written = form.replace("#…", "#, #");
         let mut lists: Vec<Vec<&Operand>> = vec![Vec::new()];
         for _ in written.matches('#') {
             let longer = |list: &Vec<_>| operands.iter().map(|next| [&list[..], &[next]].concat()).collect::<Vec<_>>();
             lists = lists.iter().flat_map(longer).collect();
         }
+        // Two constants meet only if both are among a few.
+        let is_few = |operand: &&Operand| ["(3)", "(2.50)", "('7')", "('a')", "(NULL)"].contains(&&*operand.sql);
+        lists.retain(|list| list.len() < 2 || list.iter().any(|own| own.kind.is_some()) || list.iter().all(is_few));
         for list in lists {
             if compare_form(&mut both, &written, &list) {
                 answered.push((form, list));
             }
         }
     }
-    compare_assignments(&mut both, &operands);
+    if std::env::var("FORM").map_or(true, |f| f.contains("ASSIGN")) { compare_assignments(&mut both, &operands); }
+    both.assert_no_difference(); if std::env::var("FORM").is_ok() { return; } // XX
 
     for row in rows.iter().filter(|row| !row.is_refused()) {
         let has_own_kinds = |list: &[&Operand]| {

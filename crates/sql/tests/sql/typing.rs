@@ -1,0 +1,137 @@
+//! The type that each literal and operation gets. `tests/fidelity/transactions/typing/` holds all of it against real servers.
+
+use faultline_sql::Engine::{self, MySql, Postgres};
+use faultline_sql::{Level, read};
+
+use super::refusals::assert_refused;
+use super::search::verdict;
+use super::values::check;
+use super::{A, Console};
+
+const ORDERS: &str = "
+    CREATE TYPE states AS ENUM ('new', 'paid', 'done');
+    CREATE TABLE orders (id INT PRIMARY KEY, cents INT, state states, code CHAR(4), note VARCHAR(6), day DATE,
+        seen TIMESTAMP, sent TIMESTAMPTZ);
+    INSERT INTO orders VALUES
+        (1, 3000000, 'done', 'a   ', 'INV_1', '2024-03-01', '2024-03-01 09:00:00', '2024-03-01 09:00:00'),
+        (2, 1, 'new', 'b', 'inv-2     ', NULL, NULL, NULL),
+        (3, 1, 'paid', NULL, NULL, NULL, NULL, NULL)";
+
+/// Checks lines of `SQL => words` that the refusal has.
+#[track_caller]
+fn check_refused(engines: &[Engine], cases: &str) {
+    for &engine in engines {
+        for (sql, words) in cases.lines().filter_map(|line| line.trim().split_once(" => ")) {
+            let answer = Console::new(engine, Level::ReadCommitted, ORDERS).say(A, sql);
+            assert!(answer.contains(words), "{engine:?}: {sql} gives {answer}");
+        }
+    }
+}
+
+#[test]
+fn quoted_text_takes_the_type_beside_it() {
+    check(&Engine::ALL, ORDERS, "
+        SELECT COUNT(*) FROM orders WHERE day = '2024-03-01 10:00:00' => 1 | 0
+        SELECT COUNT(*) FROM orders WHERE day IN ('2024-03-01 10:00:00', '2024-03-05') => 1 | 0
+        SELECT COUNT(*) FROM orders WHERE DATE(seen) >= '2024-03-01 10:00:00' => 1 | 0
+        SELECT COUNT(*) FROM orders WHERE sent = '2024-03-01 10:00:00+01:00' => 1
+        SELECT COUNT(*) FROM orders WHERE seen = '2024-03-01 10:00:00+01:00' => 0 | 1");
+}
+
+#[test]
+fn a_char_has_no_trailing_spaces_and_a_varchar_loses_the_excess() {
+    check(&Engine::ALL, ORDERS, "
+        SELECT id FROM orders WHERE code = 'a' => 1
+        SELECT note FROM orders WHERE id = 2 => 'inv-2 '");
+}
+
+#[test]
+fn integers_overflow_in_their_own_type() {
+    check(&Engine::ALL, ORDERS, "
+        SELECT cents * 750 FROM orders WHERE id = 1 => 22003 | 2250000000
+        SELECT cents * 4000000000 FROM orders WHERE id = 1 => 12000000000000000
+        SELECT cents * 4000000000000000 FROM orders WHERE id = 1 => 22003 | 1690");
+}
+
+#[test]
+fn quotients_have_each_engines_places() {
+    check(&Engine::ALL, ORDERS, "
+        SELECT AVG(cents) FROM orders => 1000000.666666666667 | 1000000.6667
+        SELECT 1.0 / 3 * 3 => 0.99999999999999999999 | 1.00000
+        SELECT AVG(cents) FROM orders WHERE id > 3 => NULL");
+}
+
+#[test]
+fn enums_are_ordered_by_their_labels_where_the_engine_does_so() {
+    check(&Engine::ALL, ORDERS, "
+        SELECT id FROM orders ORDER BY state => (2), (3), (1)
+        SELECT MAX(state) FROM orders => 'done' | 'paid'
+        SELECT id FROM orders WHERE state < 'paid' ORDER BY id => 2 | (1), (2)");
+}
+
+#[test]
+fn a_label_that_is_added_later_takes_its_place() {
+    let file = "CREATE TYPE rank AS ENUM ('low', 'high'); ALTER TYPE rank ADD VALUE 'mid' BEFORE 'high';
+        CREATE TABLE jobs (id INT PRIMARY KEY, rank rank); INSERT INTO jobs VALUES (1, 'low');
+        -- transaction: raise
+        UPDATE jobs SET rank = 'mid' WHERE id = 1;
+        -- never: too_high
+        SELECT * FROM jobs WHERE rank >= 'high'";
+    let judge = |text: &str| verdict(&read(text, Postgres).unwrap(), Level::ReadCommitted, 1000).unwrap();
+    assert_eq!(judge(file), "safe");
+    assert_eq!(judge(&file.replace("BEFORE", "AFTER")), "too_high");
+}
+
+#[test]
+fn like_follows_the_collation_and_nulls_go_where_they_are_told() {
+    check(&Engine::ALL, ORDERS, r"
+        SELECT COUNT(*) FROM orders WHERE note LIKE 'INV_%' => 1 | 2
+        SELECT id FROM orders WHERE note LIKE '%\_%' => 1
+        SELECT id FROM orders WHERE note NOT LIKE '%!_%' ESCAPE '!' => 2");
+    check(&[Postgres], ORDERS, "
+        SELECT id FROM orders ORDER BY code NULLS FIRST => (3), (1), (2)
+        SELECT id FROM orders ORDER BY code DESC NULLS LAST => (2), (1), (3)");
+}
+
+#[test]
+fn what_the_table_lacks_is_refused_in_the_files_words() {
+    check_refused(&Engine::ALL, "
+        SELECT 1 FROM orders WHERE state = 'payed' => 'payed' is not a label of its enum. Write one of these: new, paid, done.
+        SELECT 1 FROM orders WHERE day = '2024-02-30' => '2024-02-30' is read as
+        SELECT 1 FROM orders WHERE id = 1 AND note = cents => In `note = cents`, TEXT and
+        UPDATE orders SET day = note => In `day = note`, TEXT does not become DATE
+        SELECT DISTINCT cents FROM orders ORDER BY id => must be in the select list");
+    check_refused(&[Postgres], "
+        SELECT 1 FROM orders WHERE cents = '1.5' => '1.5' is read as INTEGER
+        UPDATE orders SET state = CASE WHEN id = 1 THEN 'new' ELSE 'paid' END => TEXT does not become ENUM
+        SELECT 1 FROM orders WHERE code LIKE 'a' => In `code LIKE 'a'`, CHAR
+        SELECT COALESCE(cents, 2147483647 + 1) FROM orders => does not fit
+        SELECT IFNULL(cents, 0) FROM orders => PostgreSQL has no `ifnull(…, …)`
+        SELECT NOW() - INTERVAL 5 DAY => PostgreSQL has no `INTERVAL 5 DAY`");
+    check_refused(&[MySql], "
+        SELECT cents - '0.1' FROM orders => Write a number without quotes
+        SELECT COALESCE(day, '2099-12-31') FROM orders => CAST('2024-01-31' AS DATE)
+        SELECT cents::bigint FROM orders => MySQL has no `::BIGINT`
+        SELECT id FROM orders ORDER BY code NULLS LAST => MySQL has no `NULLS LAST`");
+}
+
+#[test]
+fn a_routines_parameter_keeps_its_declared_type() {
+    let file = "CREATE TABLE fees (id INT PRIMARY KEY, fee BIGINT); INSERT INTO fees VALUES (1, 0);
+        CREATE FUNCTION charge(cents BIGINT) RETURNS void LANGUAGE plpgsql AS $$
+        BEGIN UPDATE fees SET fee = cents * 750 WHERE id = 1; END $$;
+        -- run: charge(3000000)";
+    assert_eq!(verdict(&read(file, Postgres).unwrap(), Level::ReadCommitted, 100).unwrap(), "safe");
+    assert_refused(Postgres, &file.replace("cents BIGINT", "cents INT"), 3, "does not fit");
+}
+
+#[test]
+fn an_offset_is_refused_beside_a_dump_in_another_zone() {
+    let file = "SET standard_conforming_strings = on;
+        CREATE TABLE holds (id INT PRIMARY KEY, until TIMESTAMPTZ);
+        INSERT INTO holds VALUES (1, '2024-03-01 10:00:00+01');
+        -- transaction: release
+        DELETE FROM holds WHERE until = '2024-03-01 10:00:00+01:00';";
+    assert_refused(Postgres, file, 5, "the server’s own zone");
+    read(&file.replace(":00+01'", ":00+00'"), Postgres).unwrap();
+}
