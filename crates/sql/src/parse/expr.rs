@@ -319,7 +319,8 @@ impl Lower<'_> {
                 self.sameness(left, right)?
             }
             Binary::Eq | Binary::NotEq | Binary::Lt | Binary::LtEq | Binary::Gt | Binary::GtEq => {
-                self.comparison(&format!("# {op} #"), left, right)?
+                let sides = self.sides(left, right)?;
+                self.compared(&format!("# {op} #"), self.beside_column(sides)?)?
             }
             Binary::Plus | Binary::Minus => return self.sum(op, left, right),
             // An application joins texts in its own language.
@@ -344,6 +345,18 @@ impl Lower<'_> {
         self.compared(form, operands)
     }
 
+    /// Reads quoted text as MySQL does beside a column of times or of integers: with its offset, and with all its digits.
+    fn beside_column(&self, mut sides: Vec<Typed>) -> Read<Vec<Typed>> {
+        if let [(Expr::Column(_), own), quoted @ (_, Kind::Quoted)]
+        | [quoted @ (_, Kind::Quoted), (Expr::Column(_), own)] = &mut sides[..]
+            && self.is_mysql()
+            && (*own == Kind::Timestamp || own.is_integer())
+        {
+            *quoted = (self.schema.assigned(quoted.clone(), *own)?, *own);
+        }
+        Ok(sides)
+    }
+
     /// Lowers an `IN`. The servers find the type of quoted text in a mixed list in different ways.
     fn among(&self, operands: Vec<Typed>) -> Read<Expr> {
         let kinds = || operands.iter().map(|(_, kind)| *kind);
@@ -353,9 +366,8 @@ impl Lower<'_> {
         {
             let is_mixed =
                 typed.any(|kind| kind != first && !(kind.is_integer() && first.is_integer()));
-            let is_all_quoted =
-                self.is_mysql() && operands[0].1 == Kind::Quoted && !first.is_text();
-            if is_mixed || is_all_quoted && kinds().skip(1).any(|kind| kind == Kind::Quoted) {
+            let are_both_quoted = operands[0].1 == Kind::Quoted && kinds().skip(1).any(|kind| kind == Kind::Quoted);
+            if is_mixed || are_both_quoted && first != Kind::Text {
                 return refuse(
                     "This IN has quoted text beside values of several types, which is not modelled. Use one type for all.",
                     "这个 IN 里既有带引号的文本，又有多种类型的值，模型不支持。请让所有值的类型一致。",

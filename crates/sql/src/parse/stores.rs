@@ -9,7 +9,7 @@ use super::formula::{Operand, OperandShape, TermFinder, object_keys};
 use super::kind::{Kind, Typed};
 use super::lexer::{Class, Lexeme, after, blank, is_any, spelled, statements, word};
 use super::lower::{Lower, find_table, lowercase};
-use super::tree::{Datum, Expr, Formula, Op, Recipe, Refusal, Schema, Shared};
+use super::tree::{Cause, Datum, Expr, Formula, Op, Recipe, Refusal, Schema, Shared};
 use super::uncomputed::{self, SetupNames, TypeFamily};
 use super::{Read, tokens};
 
@@ -149,9 +149,13 @@ impl Lower<'_> {
             .enter(store.table, None, !store.is_assignment)
             .and_then(|()| tokens::expression(store.value, engine))
             .and_then(|value| lower.expr(&value));
-        let Ok(value) = lowered else { return !store.value[0].is("DEFAULT") };
+        let value = match lowered {
+            Ok(value) => value,
+            Err(refusal) => return refusal.cause != Cause::Rejected && !store.value[0].is("DEFAULT"),
+        };
         let kind = self.kind_of(store.table, column);
         let may_fit = match (&value.0, kind) {
+            (_, Kind::Enum(_)) => false,
             // `slips` checks a constant against the type as it was declared.
             _ if matches!(store.value, [Lexeme { class: Class::Text | Class::Number, .. }]) => true,
             (_, Kind::Text | Kind::Char | Kind::Uuid | Kind::Opaque) => true,

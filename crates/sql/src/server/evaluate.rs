@@ -174,6 +174,10 @@ impl Schema {
                 for value in rest {
                     let is_tie = value == best && value.relative().is_some();
                     let order = if is_tie { Ordering::Equal } else { self.compare(value, best)? };
+                    if order.is_eq() && value != best && matches!(value, Datum::Text(_)) {
+                        let spellings = Box::new([best.clone(), value.clone()]);
+                        return Err(Stop::Unknown(Unknown::Order(spellings)));
+                    }
                     // Of 1.0 and 1.00, PostgreSQL's aggregates keep the later.
                     let takes_tie = op.is_aggregate() && self.engine == Engine::Postgres;
                     if if order.is_eq() { takes_tie } else { order.is_gt() == wants_larger } {

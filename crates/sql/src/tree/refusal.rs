@@ -34,6 +34,8 @@ pub(crate) enum Cause {
     MixedTypes,
     /// The same, before the sentence has been given the SQL that it is about.
     UnquotedTypes,
+    /// SQL that is wrong whatever the model leaves out, so that it cannot be passed over.
+    Rejected,
     /// SQL that a server may well accept.
     Unmodelled,
     Other,

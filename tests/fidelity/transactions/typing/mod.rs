@@ -89,6 +89,8 @@ impl Beside {
         let theirs = self.real.respond(text);
         let is_same_row = |(ours, theirs): (&Vec<Datum>, &Vec<String>)| {
             let is_same = |(value, text): (&Datum, &String)| match value {
+                // These are two spellings of a whole DOUBLE PRECISION.
+                Datum::Number(number) if text == "-0" || text.contains("e+") => text.parse() == Ok(number.units as f64),
                 // PostgreSQL's zeros after the point show when a number becomes text.
                 Datum::Number(number) if self.engine() == Engine::Postgres => number.to_string() == *text,
                 _ => is_shown_as(value, text),

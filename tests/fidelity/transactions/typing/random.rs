@@ -40,6 +40,7 @@ impl Generator {
     fn constant(&mut self, kind: Kind) -> String {
         let (numbers, times) = (&NUMBERS[..6], &QUOTED[14..]);
         let choices = match kind {
+            Kind::Opaque => &["'{}'"],
             _ if self.rng.random_bool(0.1) => &QUOTED[..],
             Kind::Date | Kind::Timestamp | Kind::TimestampTz => times,
             Kind::Text | Kind::Char => &QUOTED[5..11],
@@ -130,7 +131,9 @@ impl Generator {
         let arguments = self.arguments.take().unwrap_or_default();
         let names: Vec<String> = (1..=arguments.len()).map(|nth| format!("p{nth}")).collect();
         let setup = edges::setup(self.engine);
-        format!("{setup}\n-- transaction: go({})\n{body}\n-- run: go({})\n", names.join(", "), arguments.join(", "))
+        // A value for a column that nothing reads would be passed over.
+        let never = format!("-- never: none\nSELECT id FROM edges WHERE id = 0 AND {} IS NULL", written.name);
+        format!("{setup}\n-- transaction: go({})\n{body}\n-- run: go({})\n{never}", names.join(", "), arguments.join(", "))
     }
 }
 

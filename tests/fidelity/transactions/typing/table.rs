@@ -144,6 +144,10 @@ fn compare_form(both: &mut Beside, form: &str, list: &[&Operand]) -> bool {
 /// Stores each operand in each column.
 fn compare_assignments(both: &mut Beside, operands: &[Operand]) {
     for (column, operand) in edges::columns(both.engine()).iter().flat_map(|own| operands.iter().map(move |operand| (own.name, operand))) {
+        // A whole file has its constants for JSON checked, which `slips` compares.
+        if column == "data" && operand.sql.starts_with("('") && operand.sql != "('{}')" {
+            continue;
+        }
         for id in 1..=if operand.kind.is_some() { ROWS } else { 1 } {
             let write = format!("UPDATE edges SET {column} = {} WHERE id = {id}", operand.sql.replace("@.", ""));
             if both.compare_write(&write, &format!("SELECT {column} FROM edges WHERE id = {id}")) == Outcome::Unread {

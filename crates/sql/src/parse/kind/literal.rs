@@ -1,8 +1,9 @@
 //! Constants: the kind of a number, and quoted text as a value of the kind that its place gives it.
 
 use faultline_kernel::text::Short;
+use serde::de::IgnoredAny;
 
-use super::super::tree::{Datum, Decimal, Engine, Refusal, Schema, Time, canonical_uuid};
+use super::super::tree::{Cause, Datum, Decimal, Engine, Refusal, Schema, Time, canonical_uuid};
 use super::super::{Read, refuse};
 use super::Kind;
 
@@ -68,11 +69,11 @@ fn zoned(text: &str, engine: Engine) -> Option<(&str, Option<i64>)> {
 }
 
 impl Schema {
-    /// Reads quoted text as a value of `kind`. `is_exact` is false where MySQL may make a `DOUBLE` of a number.
-    pub(super) fn quoted(&self, text: &str, kind: Kind, is_exact: bool) -> Read<Datum> {
+    /// Reads quoted text as a value of `kind`. Unless it `meets_column`, MySQL may round a number, and drop an offset.
+    pub(super) fn quoted(&self, text: &str, kind: Kind, meets_column: bool) -> Read<Datum> {
         let value = match kind {
-            _ if kind.is_number() => self.quoted_number(text, kind, is_exact).map(Datum::Number),
-            _ if kind.is_time() => self.quoted_time(text, kind)?,
+            _ if kind.is_number() => self.quoted_number(text, kind, meets_column).map(Datum::Number),
+            _ if kind.is_time() => self.quoted_time(text, kind, meets_column)?,
             Kind::Bool => match text.trim().to_ascii_lowercase().as_str() {
                 "t" | "true" | "y" | "yes" | "on" | "1" => Some(Datum::Bool(true)),
                 "f" | "false" | "n" | "no" | "off" | "0" => Some(Datum::Bool(false)),
@@ -81,6 +82,10 @@ impl Schema {
             Kind::Uuid => canonical_uuid(text).map(Datum::Text),
             Kind::Char => Some(Datum::Text(text.trim_end_matches(' ').to_owned())),
             Kind::Enum(nth) => return self.label(text, &self.enums[nth].1),
+            // A constant for a column is checked against the type as it was declared, which need not be JSON.
+            Kind::Opaque if !meets_column => {
+                serde_json::from_str::<IgnoredAny>(text).ok().map(|_| Datum::Text(text.trim().to_owned()))
+            }
             _ => Some(Datum::Text(text.to_owned())),
         };
         value.ok_or_else(|| {
@@ -92,11 +97,11 @@ impl Schema {
         })
     }
 
-    fn quoted_number(&self, text: &str, kind: Kind, is_exact: bool) -> Option<Decimal> {
+    fn quoted_number(&self, text: &str, kind: Kind, meets_column: bool) -> Option<Decimal> {
         let number = Decimal::parse(text.trim_matches(' '))?;
         let fits = match (self.engine, kind) {
             (Engine::MySql, _) => {
-                is_exact || number.units.unsigned_abs() < 10_u128.pow(EXACT_DIGITS)
+                meets_column || number.units.unsigned_abs() < 10_u128.pow(EXACT_DIGITS)
             }
             (_, Kind::Decimal(_)) => true,
             _ if text.contains('.') => false,
@@ -108,7 +113,7 @@ impl Schema {
     }
 
     /// Reads a time. PostgreSQL drops the zone of any but a `TIMESTAMPTZ`, and the time of day of a `DATE`.
-    fn quoted_time(&self, text: &str, kind: Kind) -> Read<Option<Datum>> {
+    fn quoted_time(&self, text: &str, kind: Kind, meets_column: bool) -> Read<Option<Datum>> {
         let Some((local, offset)) = zoned(text, self.engine) else { return Ok(None) };
         let whole = match local.split_once('.') {
             Some((whole, "0" | "000" | "000000")) if whole.len() == 19 => whole,
@@ -116,7 +121,13 @@ impl Schema {
         };
         let Some(local) = time(whole).map(Datum::Time) else { return Ok(None) };
         let offset = offset.filter(|_| kind == Kind::TimestampTz || self.engine == Engine::MySql);
-        if offset.is_some() && self.timing.is_local {
+        if offset.is_some() && self.engine == Engine::MySql && (!meets_column || kind == Kind::Date) {
+            return refuse(
+                "MySQL heeds the offset of '{}' only where a time is stored in a column, or compared with one by a sign such as `<`. Write it in UTC, without the offset.",
+                "只有把时间写入列，或用 `<` 等符号与列比较时，MySQL 才会处理 '{}' 的偏移量。请改写成不带偏移量的 UTC 时间。",
+                &[text],
+            );
+        } else if offset.is_some() && self.timing.is_local {
             return refuse(
                 "'{}' has a zone, but the dump’s times are in the server’s own zone, which the model does not know. Write this time in the server’s zone, without an offset.",
                 "'{}' 带有时区，而导出文件里的时间用的是服务器自己的时区，模型不知道这个时区。请按服务器的时区写这个时间，并去掉偏移量。",
@@ -135,7 +146,8 @@ impl Schema {
                 "'{}' is not a label of its enum. Write one of these: {}.",
                 "'{}' 不是这个枚举的值。请改用以下值之一：{}。",
                 &[&Short(text).to_string(), &labels.join(", ")],
-            ),
+            )
+            .map_err(|refusal| refusal.because(Cause::Rejected)),
         }
     }
 }

@@ -100,7 +100,7 @@ impl Schema {
         let stores = context >= Context::Assignment;
         Ok(match (expr, from, to) {
             (Expr::Value(Datum::Text(text)), Kind::Quoted, _) => {
-                Expr::Value(self.quoted(&text, to, stores)?)
+                Expr::Value(self.quoted(&text, to, context == Context::Assignment)?)
             }
             (expr, Kind::Quoted, Kind::Text | Kind::Any) => expr,
             (expr, Kind::Quoted, Kind::Char | Kind::Uuid | Kind::Enum(_)) if stores => expr,
@@ -142,22 +142,21 @@ impl Schema {
         }
     }
 
-    /// Finds the row that takes most operands as they are. Without any typed operand, that is the one for text.
+    /// Finds the row that takes most kinds as they are. Without any typed operand, that is the one for text.
     fn chosen(&self, form: &str, kinds: &[Kind]) -> Read<Operation> {
         let is_open = kinds.iter().all(|kind| kind.is_open());
         let merit = |row: &Operation| {
-            let mut exact = 0;
+            let mut exact = Vec::new();
             for (nth, &kind) in kinds.iter().enumerate() {
                 let wanted = row.wants(nth, kinds)?;
                 let is_guess = is_open && wanted.is_number() && !kinds.contains(&Kind::Any);
                 if is_guess || !self.converts(kind, wanted, row.context()) {
                     return None;
                 }
-                exact += usize::from(
-                    kind.family() == wanted.family() || is_open && wanted == Kind::Text,
-                );
+                let is_exact = kind.family() == wanted.family() || is_open && wanted == Kind::Text;
+                exact.extend((is_exact && !exact.contains(&wanted)).then_some(wanted));
             }
-            Some(exact)
+            Some(exact.len())
         };
         let rows = operations(self.engine, |known| known == form).into_iter();
         let fitting = rows.filter_map(|row| Some((merit(&row)?, row)));
