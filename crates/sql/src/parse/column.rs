@@ -67,10 +67,11 @@ pub(super) fn value_type(data_type: &ast::DataType, schema: &Schema) -> Read<Typ
         ("VARCHAR" | "CHARACTER VARYING" | "TEXT" | "TINYTEXT" | "MEDIUMTEXT" | "LONGTEXT", []) => {
             Type::Text { max_chars: None }
         }
-        ("TIMESTAMP" | "DATETIME" | "TIMESTAMP WITHOUT TIME ZONE", _) => {
-            Type::Timestamp { has_zone: false }
+        ("TIMESTAMP", _) => Type::Timestamp { has_zone: engine == Engine::MySql },
+        ("DATETIME" | "TIMESTAMP WITHOUT TIME ZONE", _) => Type::Timestamp { has_zone: false },
+        ("TIMESTAMPTZ" | "TIMESTAMP WITH TIME ZONE", _) => {
+            Type::Timestamp { has_zone: engine == Engine::Postgres }
         }
-        ("TIMESTAMPTZ" | "TIMESTAMP WITH TIME ZONE", _) => Type::Timestamp { has_zone: true },
         ("UUID", []) if engine == Engine::MySql => Type::Text { max_chars: None },
         ("UUID", []) => Type::Uuid,
         ("DATE", []) => Type::Date,

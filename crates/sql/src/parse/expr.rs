@@ -366,7 +366,8 @@ impl Lower<'_> {
         {
             let is_mixed =
                 typed.any(|kind| kind != first && !(kind.is_integer() && first.is_integer()));
-            let are_both_quoted = operands[0].1 == Kind::Quoted && kinds().skip(1).any(|kind| kind == Kind::Quoted);
+            let are_both_quoted =
+                operands[0].1 == Kind::Quoted && kinds().skip(1).any(|kind| kind == Kind::Quoted);
             if is_mixed || are_both_quoted && first != Kind::Text {
                 return refuse(
                     "This IN has quoted text beside values of several types, which is not modelled. Use one type for all.",
@@ -444,6 +445,14 @@ impl Lower<'_> {
                     // PostgreSQL reads a quoted operand as text, whatever it is compared with.
                     let operand = self.expr(operand)?;
                     let sides = vec![self.settled(operand), self.expr(condition)?];
+                    let has = |test: fn(&Typed) -> bool| sides.iter().any(test);
+                    let may_be_negative = |side: &Typed| match side {
+                        (Expr::Value(Datum::Number(number)), _) => number.units < 0,
+                        (_, kind) => *kind == Kind::BigInt,
+                    };
+                    // Here MySQL compares their bits, so that -1 is the largest unsigned number.
+                    let mixes_signs = has(may_be_negative) && has(|side| side.1 == Kind::Unsigned);
+                    forbid(&[(mixes_signs, "CASE unsigned WHEN signed")])?;
                     self.compared("# = #", sides)?
                 }
                 None => self.condition(condition)?,

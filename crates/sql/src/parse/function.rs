@@ -210,7 +210,10 @@ impl Lower<'_> {
     fn null_if(&mut self, value: &ast::Expr, other: &ast::Expr) -> Read<Typed> {
         let (value, other) = (self.expr(value)?, self.expr(other)?);
         // In a WHERE, MySQL 8.4 can take this for NULL in every row.
-        forbid(&[(self.is_mysql() && !value.0.has_column() && other.0.has_column(), "NULLIF(constant, column)")])?;
+        forbid(&[(
+            self.is_mysql() && !value.0.has_column() && other.0.has_column(),
+            "NULLIF(constant, column)",
+        )])?;
         let sides = vec![self.copied(&value)?, other];
         let compared = self.schema.resolved("# = #", sides.clone())?.takes;
         let is_converted = value.1.is_open() || !compared.is_integer() && !compared.is_time();

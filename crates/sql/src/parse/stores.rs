@@ -151,7 +151,9 @@ impl Lower<'_> {
             .and_then(|value| lower.expr(&value));
         let value = match lowered {
             Ok(value) => value,
-            Err(refusal) => return refusal.cause != Cause::Rejected && !store.value[0].is("DEFAULT"),
+            Err(refusal) => {
+                return refusal.cause != Cause::Rejected && !store.value[0].is("DEFAULT");
+            }
         };
         let kind = self.kind_of(store.table, column);
         let may_fit = match (&value.0, kind) {

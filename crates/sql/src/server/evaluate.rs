@@ -1,6 +1,7 @@
 //! The value of an expression whose variables and subqueries are already filled in.
 
 use std::cmp::Ordering;
+use std::ops::Range;
 
 use super::answer::Fault;
 use super::arithmetic::{calculated, fitted, too_large};
@@ -15,6 +16,7 @@ use crate::tree::{
 };
 
 const MAX_TEXT_BYTES: usize = 4096;
+const MYSQL_TIMESTAMPS: Range<&str> = "1970-01-01 00:00:01".."2038-01-19 03:14:08";
 
 fn unpredictable(value: &Datum) -> Stop {
     Stop::Refuse(Refusal::new(
@@ -247,14 +249,14 @@ impl Schema {
                     Op::Neg => Decimal { units: result.units.saturating_neg(), ..result },
                     Op::Abs => Decimal { units: result.units.saturating_abs(), ..result },
                     Op::Avg => calculated(self.engine, &Op::Div, result, count)?,
-                    Op::Places(scale) if result.scale < *scale => {
+                    Op::Places(scale) if result.scale != *scale => {
                         return Err(Stop::Refuse(Refusal::new(
-                            "MySQL may add zeros to {0} as it becomes text. Write CAST(… AS DECIMAL(20, {1})) around it.",
-                            "MySQL 把 {0} 转成文本时可能会补零。请在外面加上 CAST(… AS DECIMAL(20, {1}))。",
+                            "MySQL may write {0} with other places as it becomes text. Write CAST(… AS DECIMAL(20, {1})) around it.",
+                            "MySQL 把 {0} 转成文本时，小数位数可能不同。请在外面加上 CAST(… AS DECIMAL(20, {1}))。",
                             &[&result.to_string(), &scale.to_string()],
                         )));
                     }
-                    Op::Round(scale) | Op::Places(scale) | Op::Shown(scale) => {
+                    Op::Round(scale) | Op::Shown(scale) => {
                         result.rescaled(*scale).ok_or_else(too_large)?
                     }
                     _ => result,
@@ -359,6 +361,21 @@ impl Schema {
             (Type::Date, _) if let Some(time) = value.relative() => Ok(time.midnight().datum()),
             (_, Datum::Null | Datum::Now | Datum::Uuid(..)) => Ok(value.clone()),
             _ if value.has_stand_in() => Ok(value.clone()),
+            // MySQL looks at the sign before it rounds.
+            (Type::Integer { min: 0, .. } | Type::Decimal { is_unsigned: true, .. }, _)
+                if number()?.units < 0 =>
+            {
+                fail(Fault::OutOfRange, name)
+            }
+            (Type::Timestamp { has_zone: true }, Datum::Time(time))
+                if self.engine == Engine::MySql && !MYSQL_TIMESTAMPS.contains(&time.as_str()) =>
+            {
+                Err(Stop::Refuse(Refusal::new(
+                    "MySQL’s TIMESTAMP holds only times from 1970 to January 2038, and not {}. Use a time in between, or DATETIME.",
+                    "MySQL 的 TIMESTAMP 只能存 1970 年到 2038 年 1 月的时间，存不下 {}。请改用这个范围内的时间，或改用 DATETIME。",
+                    &[&value.to_string()],
+                )))
+            }
             (Type::Integer { min, max }, _) => within(number()?.rescaled(0), *min, *max),
             (Type::Decimal { digits, is_unsigned }, _) => {
                 let (precision, scale) = digits.unwrap_or((u8::MAX, number()?.scale));
@@ -377,7 +394,15 @@ impl Schema {
             (Type::Enum(labels), _) => {
                 let mut labels = labels.iter().map(|label| Datum::Text(label.clone()));
                 let label = labels.find(|label| self.collated(label) == self.collated(value));
-                label.map_or_else(|| fail(Fault::NotInEnum, name), Ok)
+                let text = plain_text(value)?;
+                // MySQL drops trailing spaces, and takes a number for a label's place.
+                let is_lenient = text.ends_with(' ') || text.parse::<u16>().is_ok();
+                match label {
+                    None if is_lenient && self.engine == Engine::MySql => {
+                        Err(Refusal::unmodelled(&format!("{name} = {value}")).into())
+                    }
+                    _ => label.map_or_else(|| fail(Fault::NotInEnum, name), Ok),
+                }
             }
             (Type::Date, Datum::Time(time)) => {
                 Ok(Datum::Time(format!("{} 00:00:00", time.get(..10).unwrap_or(time))))

@@ -116,6 +116,7 @@ pub enum Type {
     },
     Enum(Vec<String>),
     Timestamp {
+        /// Whether it is kept in UTC: PostgreSQL’s `TIMESTAMPTZ`, and MySQL’s `TIMESTAMP`.
         has_zone: bool,
     },
     Date,

@@ -30,67 +30,97 @@ fn check_refused(engines: &[Engine], cases: &str) {
 
 #[test]
 fn quoted_text_takes_the_type_beside_it() {
-    check(&Engine::ALL, ORDERS, "
+    check(
+        &Engine::ALL,
+        ORDERS,
+        "
         SELECT COUNT(*) FROM orders WHERE day = '2024-03-01 10:00:00' => 1 | 0
         SELECT COUNT(*) FROM orders WHERE day IN ('2024-03-01 10:00:00', '2024-03-05') => 1 | 0
         SELECT COUNT(*) FROM orders WHERE DATE(seen) >= '2024-03-01 10:00:00' => 1 | 0
         SELECT COUNT(*) FROM orders WHERE sent = '2024-03-01 10:00:00+01:00' => 1
-        SELECT COUNT(*) FROM orders WHERE seen = '2024-03-01 10:00:00+01:00' => 0 | 1");
+        SELECT COUNT(*) FROM orders WHERE seen = '2024-03-01 10:00:00+01:00' => 0 | 1",
+    );
 }
 
 #[test]
 fn a_char_has_no_trailing_spaces_and_a_varchar_loses_the_excess() {
-    check(&Engine::ALL, ORDERS, "
+    check(
+        &Engine::ALL,
+        ORDERS,
+        "
         SELECT id FROM orders WHERE code = 'a' => 1
-        SELECT note FROM orders WHERE id = 2 => 'inv-2 '");
+        SELECT note FROM orders WHERE id = 2 => 'inv-2 '",
+    );
 }
 
 #[test]
 fn integers_overflow_in_their_own_type() {
-    check(&Engine::ALL, ORDERS, "
+    check(
+        &Engine::ALL,
+        ORDERS,
+        "
         SELECT cents * 750 FROM orders WHERE id = 1 => 22003 | 2250000000
         SELECT cents * 4000000000 FROM orders WHERE id = 1 => 12000000000000000
-        SELECT cents * 4000000000000000 FROM orders WHERE id = 1 => 22003 | 1690");
+        SELECT cents * 4000000000000000 FROM orders WHERE id = 1 => 22003 | 1690",
+    );
 }
 
 #[test]
 fn quotients_have_each_engines_places() {
-    check(&Engine::ALL, ORDERS, "
+    check(
+        &Engine::ALL,
+        ORDERS,
+        "
         SELECT AVG(cents) FROM orders => 1000000.666666666667 | 1000000.6667
         SELECT 1.0 / 3 * 3 => 0.99999999999999999999 | 1.00000
-        SELECT AVG(cents) FROM orders WHERE id > 3 => NULL");
+        SELECT AVG(cents) FROM orders WHERE id > 3 => NULL",
+    );
 }
 
 #[test]
 fn enums_are_ordered_by_their_labels_where_the_engine_does_so() {
-    check(&Engine::ALL, ORDERS, "
+    check(
+        &Engine::ALL,
+        ORDERS,
+        "
         SELECT id FROM orders ORDER BY state => (2), (3), (1)
         SELECT MAX(state) FROM orders => 'done' | 'paid'
-        SELECT id FROM orders WHERE state < 'paid' ORDER BY id => 2 | (1), (2)");
+        SELECT id FROM orders WHERE state < 'paid' ORDER BY id => 2 | (1), (2)",
+    );
 }
 
 #[test]
 fn a_label_that_is_added_later_takes_its_place() {
-    let file = "CREATE TYPE rank AS ENUM ('low', 'high'); ALTER TYPE rank ADD VALUE 'mid' BEFORE 'high';
+    let file =
+        "CREATE TYPE rank AS ENUM ('low', 'high'); ALTER TYPE rank ADD VALUE 'mid' BEFORE 'high';
         CREATE TABLE jobs (id INT PRIMARY KEY, rank rank); INSERT INTO jobs VALUES (1, 'low');
         -- transaction: raise
         UPDATE jobs SET rank = 'mid' WHERE id = 1;
         -- never: too_high
         SELECT * FROM jobs WHERE rank >= 'high'";
-    let judge = |text: &str| verdict(&read(text, Postgres).unwrap(), Level::ReadCommitted, 1000).unwrap();
+    let judge =
+        |text: &str| verdict(&read(text, Postgres).unwrap(), Level::ReadCommitted, 1000).unwrap();
     assert_eq!(judge(file), "safe");
     assert_eq!(judge(&file.replace("BEFORE", "AFTER")), "too_high");
 }
 
 #[test]
 fn like_follows_the_collation_and_nulls_go_where_they_are_told() {
-    check(&Engine::ALL, ORDERS, r"
+    check(
+        &Engine::ALL,
+        ORDERS,
+        r"
         SELECT COUNT(*) FROM orders WHERE note LIKE 'INV_%' => 1 | 2
         SELECT id FROM orders WHERE note LIKE '%\_%' => 1
-        SELECT id FROM orders WHERE note NOT LIKE '%!_%' ESCAPE '!' => 2");
-    check(&[Postgres], ORDERS, "
+        SELECT id FROM orders WHERE note NOT LIKE '%!_%' ESCAPE '!' => 2",
+    );
+    check(
+        &[Postgres],
+        ORDERS,
+        "
         SELECT id FROM orders ORDER BY code NULLS FIRST => (3), (1), (2)
-        SELECT id FROM orders ORDER BY code DESC NULLS LAST => (2), (1), (3)");
+        SELECT id FROM orders ORDER BY code DESC NULLS LAST => (2), (1), (3)",
+    );
 }
 
 #[test]
@@ -108,11 +138,14 @@ fn what_the_table_lacks_is_refused_in_the_files_words() {
         SELECT COALESCE(cents, 2147483647 + 1) FROM orders => does not fit
         SELECT IFNULL(cents, 0) FROM orders => PostgreSQL has no `ifnull(…, …)`
         SELECT NOW() - INTERVAL 5 DAY => PostgreSQL has no `INTERVAL 5 DAY`");
-    check_refused(&[MySql], "
+    check_refused(
+        &[MySql],
+        "
         SELECT cents - '0.1' FROM orders => Write a number without quotes
         SELECT COALESCE(day, '2099-12-31') FROM orders => CAST('2024-01-31' AS DATE)
         SELECT cents::bigint FROM orders => MySQL has no `::BIGINT`
-        SELECT id FROM orders ORDER BY code NULLS LAST => MySQL has no `NULLS LAST`");
+        SELECT id FROM orders ORDER BY code NULLS LAST => MySQL has no `NULLS LAST`",
+    );
 }
 
 #[test]

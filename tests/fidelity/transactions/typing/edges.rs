@@ -14,7 +14,12 @@ pub(super) struct Column {
     edges: &'static str,
 }
 
-const fn column(name: &'static str, kind: Kind, of_type: &'static str, edges: &'static str) -> Column {
+const fn column(
+    name: &'static str,
+    kind: Kind,
+    of_type: &'static str,
+    edges: &'static str,
+) -> Column {
     Column { name, kind, of_type, edges }
 }
 
@@ -25,7 +30,8 @@ const MONEY: &str = "0|1|-1|2.5|-0.05|10000|999999999999999999.99";
 const TEXTS: &str = r"''|'a'|'paid'|'A'|'ab'|'a%'|'7'";
 const SHORT: &str = "''|'a'|'a '|'A'|'ab'|'_b'|'abc  '";
 const STATES: &str = "'new'|'paid'|'done'";
-const DATES: &str = "'2024-01-31'|'2024-02-01'|'2024-02-29'|'2023-12-31'|'1970-01-02'|'0001-01-01'|'9999-12-31'";
+const DATES: &str =
+    "'2024-01-31'|'2024-02-01'|'2024-02-29'|'2023-12-31'|'1970-01-02'|'0001-01-01'|'9999-12-31'";
 const TIMES: &str = "'2024-01-31 00:00:00'|'2024-01-31 09:00:00'|'2024-01-31 10:00:00'|'2024-01-31 23:59:59'|\
     '2024-02-01 00:30:00+01:00'|'2024-02-29 12:00:00'|'2037-12-31 23:59:59'";
 const UUIDS: &str = "'00000000-0000-0000-0000-000000000000'|'A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11'|\
@@ -70,8 +76,17 @@ const OF_MYSQL: &[Column] = &[
     column("data", Kind::Opaque, "JSON", "'{}'|'7'"),
 ];
 
-pub(super) const NUMBERS: [&str; 9] =
-    ["0", "3", "7.", "2.50", "0.3333", "-2147483648", "2147483648", "9223372036854775807", "9223372036854775808"];
+pub(super) const NUMBERS: [&str; 9] = [
+    "0",
+    "3",
+    "7.",
+    "2.50",
+    "0.3333",
+    "-2147483648",
+    "2147483648",
+    "9223372036854775807",
+    "9223372036854775808",
+];
 pub(super) const QUOTED: [&str; 20] = [
     "'7'",
     "' 7 '",
@@ -112,9 +127,16 @@ pub(super) fn setup(engine: Engine) -> String {
         );
     }
     let all = columns(engine);
-    let definitions: Vec<String> = all.iter().map(|own| format!("{} {}", own.name, own.of_type)).collect();
+    let definitions: Vec<String> =
+        all.iter().map(|own| format!("{} {}", own.name, own.of_type)).collect();
     let row = |id: usize| {
-        let value = |own: &Column| if id == ROWS { "NULL" } else { own.edges.split('|').cycle().nth(id - 1).expect("a value") };
+        let value = |own: &Column| {
+            if id == ROWS {
+                "NULL"
+            } else {
+                own.edges.split('|').cycle().nth(id - 1).expect("a value")
+            }
+        };
         format!("({id}, {})", all.iter().map(value).collect::<Vec<_>>().join(", "))
     };
     let rows: Vec<String> = (1..=ROWS).map(row).collect();

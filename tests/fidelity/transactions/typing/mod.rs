@@ -49,7 +49,11 @@ impl Beside {
     fn start(engine: Engine) -> Beside {
         let (mut real, setup) = (Real::start(engine), edges::setup(engine));
         real.reset(&setup, Level::ReadCommitted);
-        real.ask(if engine == Engine::Postgres { "SET timezone = 'UTC'" } else { "SET time_zone = '+00:00'" });
+        real.ask(if engine == Engine::Postgres {
+            "SET timezone = 'UTC'"
+        } else {
+            "SET time_zone = '+00:00'"
+        });
         let recipe = read_setup(&setup, engine).expect("a setup that the model reads");
         let model = recipe.server(Level::ReadCommitted).expect("rows that the model stores");
         Beside { real, recipe, model, differences: Vec::new() }
@@ -90,23 +94,32 @@ impl Beside {
         let is_same_row = |(ours, theirs): (&Vec<Datum>, &Vec<String>)| {
             let is_same = |(value, text): (&Datum, &String)| match value {
                 // These are two spellings of a whole DOUBLE PRECISION.
-                Datum::Number(number) if text == "-0" || text.contains("e+") => text.parse() == Ok(number.units as f64),
+                Datum::Number(number) if text == "-0" || text.contains("e+") => {
+                    text.parse() == Ok(number.units as f64)
+                }
                 // PostgreSQL's zeros after the point show when a number becomes text.
-                Datum::Number(number) if self.engine() == Engine::Postgres => number.to_string() == *text,
+                Datum::Number(number) if self.engine() == Engine::Postgres => {
+                    number.to_string() == *text
+                }
                 _ => is_shown_as(value, text),
             };
             ours.len() == theirs.len() && ours.iter().zip(theirs).all(is_same)
         };
         let outcome = match (&ours, &theirs) {
-            (Answer::Failed(failure), Response::Error(code)) if failure.code() == code => Outcome::SameError,
-            (Answer::Done(_, count), Response::Count(real)) if count.unwrap_or(0) == *real => Outcome::Same,
+            (Answer::Failed(failure), Response::Error(code)) if failure.code() == code => {
+                Outcome::SameError
+            }
+            (Answer::Done(_, count), Response::Count(real)) if count.unwrap_or(0) == *real => {
+                Outcome::Same
+            }
             (Answer::Rows(rows), Response::Rows(real))
                 if rows.len() == real.len() && rows.iter().zip(real).all(is_same_row) =>
             {
                 Outcome::Same
             }
             _ => {
-                self.differences.push(format!("{text}\n  the model: {ours}\n  the server: {theirs:?}"));
+                self.differences
+                    .push(format!("{text}\n  the model: {ours}\n  the server: {theirs:?}"));
                 Outcome::Different
             }
         };
@@ -114,6 +127,11 @@ impl Beside {
     }
 
     fn assert_no_difference(&self) {
-        assert!(self.differences.is_empty(), "{} differ:\n{}", self.differences.len(), self.differences.join("\n"));
+        assert!(
+            self.differences.is_empty(),
+            "{} differ:\n{}",
+            self.differences.len(),
+            self.differences.join("\n")
+        );
     }
 }

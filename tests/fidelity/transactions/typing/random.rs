@@ -12,8 +12,14 @@ use super::{Beside, Outcome};
 const SEEDS: u64 = 1000;
 
 /// Conditions that the table has no row for, with operands of one kind.
-const TESTS: [&str; 6] =
-    ["# BETWEEN # AND #", "# IN (#, #)", "# NOT IN (#, #)", "# IS NULL", "# IS DISTINCT FROM #", "nullif(#, #) IS NULL"];
+const TESTS: [&str; 6] = [
+    "# BETWEEN # AND #",
+    "# IN (#, #)",
+    "# NOT IN (#, #)",
+    "# IS NULL",
+    "# IS DISTINCT FROM #",
+    "nullif(#, #) IS NULL",
+];
 
 struct Generator {
     engine: Engine,
@@ -63,8 +69,14 @@ impl Generator {
     /// Writes an expression that mostly has this kind, and at times one that has to be converted.
     fn value(&mut self, kind: Kind, depth: u32) -> String {
         let kind = if self.rng.random_bool(0.15) { self.neighbour(kind) } else { kind };
-        let rows: Vec<_> = self.rows.iter().filter(|row| row.gives == kind).map(|row| (row.form, row.takes.clone())).collect();
-        let columns: Vec<_> = edges::columns(self.engine).iter().filter(|own| own.kind == kind).collect();
+        let rows: Vec<_> = self
+            .rows
+            .iter()
+            .filter(|row| row.gives == kind)
+            .map(|row| (row.form, row.takes.clone()))
+            .collect();
+        let columns: Vec<_> =
+            edges::columns(self.engine).iter().filter(|own| own.kind == kind).collect();
         match self.rng.random_range(0..if depth == 0 { 3 } else { 10 }) {
             0 | 1 if let Some(column) = columns.choose(&mut self.rng) => column.name.to_owned(),
             3 => {
@@ -84,9 +96,15 @@ impl Generator {
 
     /// Picks a kind that people mix with this one.
     fn neighbour(&mut self, kind: Kind) -> Kind {
-        use Kind::{BigInt, Char, Date, Decimal, Double, Enum, Int, SmallInt, Text, Timestamp, TimestampTz, Unsigned};
-        let families: [&[Kind]; 3] =
-            [&[SmallInt, Int, BigInt, Unsigned, Decimal(0), Double], &[Text, Char, Enum(0)], &[Date, Timestamp, TimestampTz]];
+        use Kind::{
+            BigInt, Char, Date, Decimal, Double, Enum, Int, SmallInt, Text, Timestamp, TimestampTz,
+            Unsigned,
+        };
+        let families: [&[Kind]; 3] = [
+            &[SmallInt, Int, BigInt, Unsigned, Decimal(0), Double],
+            &[Text, Char, Enum(0)],
+            &[Date, Timestamp, TimestampTz],
+        ];
         let family = families.into_iter().find(|family| family.contains(&kind));
         family.and_then(|family| family.choose(&mut self.rng)).copied().unwrap_or(kind)
     }
@@ -116,7 +134,8 @@ impl Generator {
     /// Writes a file whose one call reads a value, decides by it, and stores it and another.
     fn file(&mut self) -> String {
         self.arguments = Some(Vec::new());
-        let (read, written, [first, second]) = (self.column().name, self.column(), [self.id(), self.id()]);
+        let (read, written, [first, second]) =
+            (self.column().name, self.column(), [self.id(), self.id()]);
         let (test, value) = (self.condition(0), self.value(written.kind, 2));
         let body = format!(
             "BEGIN;
@@ -132,8 +151,15 @@ impl Generator {
         let names: Vec<String> = (1..=arguments.len()).map(|nth| format!("p{nth}")).collect();
         let setup = edges::setup(self.engine);
         // A value for a column that nothing reads would be passed over.
-        let never = format!("-- never: none\nSELECT id FROM edges WHERE id = 0 AND {} IS NULL", written.name);
-        format!("{setup}\n-- transaction: go({})\n{body}\n-- run: go({})\n{never}", names.join(", "), arguments.join(", "))
+        let never = format!(
+            "-- never: none\nSELECT id FROM edges WHERE id = 0 AND {} IS NULL",
+            written.name
+        );
+        format!(
+            "{setup}\n-- transaction: go({})\n{body}\n-- run: go({})\n{never}",
+            names.join(", "),
+            arguments.join(", ")
+        )
     }
 }
 
@@ -147,18 +173,32 @@ pub(super) fn compare(mut both: Beside) {
         let stored = format!("SELECT {} FROM copies WHERE id = {id}", column.name);
         let outcomes = [
             both.compare(&format!("SELECT {value} FROM edges WHERE id = {id}")),
-            both.compare(&format!("SELECT id FROM copies WHERE {} ORDER BY id", random.condition(0))),
+            both.compare(&format!(
+                "SELECT id FROM copies WHERE {} ORDER BY id",
+                random.condition(0)
+            )),
             both.compare(&format!("SELECT {test} FROM edges WHERE id = {id}")),
-            both.compare_write(&format!("UPDATE copies SET {} = {value} WHERE id = {id}", column.name), &stored),
+            both.compare_write(
+                &format!("UPDATE copies SET {} = {value} WHERE id = {id}", column.name),
+                &stored,
+            ),
         ];
         answers += outcomes.iter().filter(|outcome| **outcome == Outcome::Same).count() as u64;
         if seed.is_multiple_of(4) {
             files += u64::from(run_file(&mut both, &random.file()));
         }
     }
-    println!("{}: {answers} of {} statements and {files} of {} files ran", both.engine().name(), 4 * seeds, seeds / 4);
+    println!(
+        "{}: {answers} of {} statements and {files} of {} files ran",
+        both.engine().name(),
+        4 * seeds,
+        seeds / 4
+    );
     both.assert_no_difference();
-    assert!(answers > seeds && files > seeds / 20, "the model refuses too much for this to be a test");
+    assert!(
+        answers > seeds && files > seeds / 20,
+        "the model refuses too much for this to be a test"
+    );
 }
 
 /// Sends a file's call to both sides, as the answer would print it. Tells whether it came to its end.
@@ -167,7 +207,8 @@ fn run_file(both: &mut Beside, text: &str) -> bool {
     both.model = recipe.server(Level::ReadCommitted).expect("rows that the model stores");
     let mut call = recipe.call(0);
     while let Next::Send(batch) = call.next(&recipe) {
-        let mut answers: Vec<_> = batch.iter().map(|sql| both.send(sql, &sql.to_string()).1).collect();
+        let mut answers: Vec<_> =
+            batch.iter().map(|sql| both.send(sql, &sql.to_string()).1).collect();
         call.hear(&recipe, &answers.pop().expect("a statement"));
     }
     both.real.ask("ROLLBACK");

@@ -28,7 +28,8 @@ const DERIVED: [&str; 18] = [
     "CASE WHEN 1 = 0 THEN # ELSE # END",
     "if(1 = 1, #, #)",
 ];
-const SORTS: [&str; 3] = ["ORDER BY # DESC", "ORDER BY # NULLS FIRST", "ORDER BY # DESC NULLS LAST"];
+const SORTS: [&str; 3] =
+    ["ORDER BY # DESC", "ORDER BY # NULLS FIRST", "ORDER BY # DESC NULLS LAST"];
 const MYSQL_CASTS: [&str; 2] = ["SIGNED", "DATETIME"];
 
 /// A constant, or an expression in which `@` stands for a table's alias.
@@ -40,7 +41,9 @@ struct Operand {
 
 fn operands(engine: Engine) -> Vec<Operand> {
     let columns = edges::columns(engine).iter();
-    let mut all: Vec<_> = columns.map(|own| Operand { sql: format!("@.{}", own.name), kind: Some(own.kind) }).collect();
+    let mut all: Vec<_> = columns
+        .map(|own| Operand { sql: format!("@.{}", own.name), kind: Some(own.kind) })
+        .collect();
     if engine == Engine::Postgres {
         all.push(Operand { sql: "round(@.whole)".into(), kind: Some(Kind::Double) });
     } else {
@@ -62,25 +65,43 @@ pub(super) fn compare(mut both: Beside) {
 
     let mut answered = Vec::new();
     for form in &forms {
-        eprintln!("XX {form} {:?} {}", std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs() % 1000, both.differences.len());
-        if std::env::var("FORM").is_ok_and(|f| !f.split('|').any(|f| form.contains(f))) { continue; }
+        eprintln!(
+            "XX {form} {:?} {}",
+            std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs()
+                % 1000,
+            both.differences.len()
+        );
+        if std::env::var("FORM").is_ok_and(|f| !f.split('|').any(|f| form.contains(f))) {
+            continue;
+        }
         let written = form.replace("#…", "#, #");
         let mut lists: Vec<Vec<&Operand>> = vec![Vec::new()];
         for _ in written.matches('#') {
-            let longer = |list: &Vec<_>| operands.iter().map(|next| [&list[..], &[next]].concat()).collect::<Vec<_>>();
+            let longer = |list: &Vec<_>| {
+                operands.iter().map(|next| [&list[..], &[next]].concat()).collect::<Vec<_>>()
+            };
             lists = lists.iter().flat_map(longer).collect();
         }
         // Two constants meet only if both are among a few.
-        let is_few = |operand: &&Operand| ["(3)", "(2.50)", "('7')", "('a')", "(NULL)"].contains(&&*operand.sql);
-        lists.retain(|list| list.len() < 2 || list.iter().any(|own| own.kind.is_some()) || list.iter().all(is_few));
+        let is_few = |operand: &&Operand| {
+            ["(3)", "(2.50)", "('7')", "('a')", "(NULL)"].contains(&&*operand.sql)
+        };
+        lists.retain(|list| {
+            list.len() < 2 || list.iter().any(|own| own.kind.is_some()) || list.iter().all(is_few)
+        });
         for list in lists {
             if compare_form(&mut both, &written, &list) {
                 answered.push((form, list));
             }
         }
     }
-    if std::env::var("FORM").map_or(true, |f| f.contains("ASSIGN")) { compare_assignments(&mut both, &operands); }
-    both.assert_no_difference(); if std::env::var("FORM").is_ok() { return; } // XX
+    if std::env::var("FORM").map_or(true, |f| f.contains("ASSIGN")) {
+        compare_assignments(&mut both, &operands);
+    }
+    both.assert_no_difference();
+    if std::env::var("FORM").is_ok() {
+        return;
+    } // XX
 
     for row in rows.iter().filter(|row| !row.is_refused()) {
         let has_own_kinds = |list: &[&Operand]| {
@@ -93,31 +114,45 @@ pub(super) fn compare(mut both: Beside) {
             compare_type(&mut both, &filled(&row.form.replace("#…", "#, #"), list), row.gives);
         }
     }
-    println!("{}: {} rows, and {} forms with their operands", engine.name(), rows.len(), answered.len());
+    println!(
+        "{}: {} rows, and {} forms with their operands",
+        engine.name(),
+        rows.len(),
+        answered.len()
+    );
     both.assert_no_difference();
 }
 
 /// Puts the operands into a form, the first with the alias `a` and the second with `b`.
 fn filled(form: &str, list: &[&Operand]) -> String {
-    let aliased = list.iter().zip(["a", "b"]).map(|(operand, alias)| operand.sql.replace('@', alias));
+    let aliased =
+        list.iter().zip(["a", "b"]).map(|(operand, alias)| operand.sql.replace('@', alias));
     aliased.fold(form.to_owned(), |sql, operand| sql.replacen('#', &operand, 1))
 }
 
 /// Runs a form on all rows, or on one after another if some fail. Tells whether the model gave any value.
 fn compare_form(both: &mut Beside, form: &str, list: &[&Operand]) -> bool {
     let sql = filled(form, list);
-    let is_aggregate = ["count(", "sum(", "avg(", "min(", "max("].iter().any(|name| form.starts_with(name));
+    let is_aggregate =
+        ["count(", "sum(", "avg(", "min(", "max("].iter().any(|name| form.starts_with(name));
     let query = |a: &str, b: &str| match form {
-        _ if form.starts_with("ORDER BY") => format!("SELECT id FROM edges a WHERE id {a} OR id {b} {sql}, id"),
-        "GROUP BY #" => format!("SELECT MIN(id), COUNT(*) FROM edges a WHERE id {a} OR id {b} {sql} ORDER BY 1"),
+        _ if form.starts_with("ORDER BY") => {
+            format!("SELECT id FROM edges a WHERE id {a} OR id {b} {sql}, id")
+        }
+        "GROUP BY #" => {
+            format!("SELECT MIN(id), COUNT(*) FROM edges a WHERE id {a} OR id {b} {sql} ORDER BY 1")
+        }
         _ if is_aggregate => format!("SELECT {sql} FROM edges a WHERE id {a} OR id {b} OR id = 2"),
-        _ => format!("SELECT {sql} FROM edges a JOIN edges b ON b.id {b} WHERE a.id {a} ORDER BY a.id, b.id"),
+        _ => format!(
+            "SELECT {sql} FROM edges a JOIN edges b ON b.id {b} WHERE a.id {a} ORDER BY a.id, b.id"
+        ),
     };
     let is_of_rows = is_aggregate || form.contains(" BY ");
     if form.contains(" BY ") && list[0].kind.is_none() {
         return false;
     }
-    let varies = [0, 1].map(|nth| is_of_rows || list.get(nth).is_some_and(|operand| operand.kind.is_some()));
+    let varies =
+        [0, 1].map(|nth| is_of_rows || list.get(nth).is_some_and(|operand| operand.kind.is_some()));
     let [all_a, all_b] = varies.map(|varies| if varies { "> 0" } else { "= 1" });
     let known = both.differences.len();
     match both.compare(&query(all_a, all_b)) {
@@ -143,14 +178,22 @@ fn compare_form(both: &mut Beside, form: &str, list: &[&Operand]) -> bool {
 
 /// Stores each operand in each column.
 fn compare_assignments(both: &mut Beside, operands: &[Operand]) {
-    for (column, operand) in edges::columns(both.engine()).iter().flat_map(|own| operands.iter().map(move |operand| (own.name, operand))) {
+    for (column, operand) in edges::columns(both.engine())
+        .iter()
+        .flat_map(|own| operands.iter().map(move |operand| (own.name, operand)))
+    {
         // A whole file has its constants for JSON checked, which `slips` compares.
         if column == "data" && operand.sql.starts_with("('") && operand.sql != "('{}')" {
             continue;
         }
         for id in 1..=if operand.kind.is_some() { ROWS } else { 1 } {
-            let write = format!("UPDATE edges SET {column} = {} WHERE id = {id}", operand.sql.replace("@.", ""));
-            if both.compare_write(&write, &format!("SELECT {column} FROM edges WHERE id = {id}")) == Outcome::Unread {
+            let write = format!(
+                "UPDATE edges SET {column} = {} WHERE id = {id}",
+                operand.sql.replace("@.", "")
+            );
+            if both.compare_write(&write, &format!("SELECT {column} FROM edges WHERE id = {id}"))
+                == Outcome::Unread
+            {
                 break;
             }
         }
@@ -176,7 +219,9 @@ fn compare_type(both: &mut Beside, sql: &str, kind: Kind) {
         Kind::Opaque => "jsonb",
         Kind::Unsigned | Kind::Quoted | Kind::Null | Kind::Any => panic!("{sql} gives {kind:?}"),
     };
-    let real = both.real.ask(&format!("SELECT pg_typeof({sql}) FROM edges a, edges b WHERE a.id = 2 AND b.id = 2"));
+    let real = both
+        .real
+        .ask(&format!("SELECT pg_typeof({sql}) FROM edges a, edges b WHERE a.id = 2 AND b.id = 2"));
     if real[0][0] != name {
         both.differences.push(format!("{sql} is {}, and not {name}", real[0][0]));
     }

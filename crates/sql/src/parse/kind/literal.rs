@@ -72,7 +72,9 @@ impl Schema {
     /// Reads quoted text as a value of `kind`. Unless it `meets_column`, MySQL may round a number, and drop an offset.
     pub(super) fn quoted(&self, text: &str, kind: Kind, meets_column: bool) -> Read<Datum> {
         let value = match kind {
-            _ if kind.is_number() => self.quoted_number(text, kind, meets_column).map(Datum::Number),
+            _ if kind.is_number() => {
+                self.quoted_number(text, kind, meets_column).map(Datum::Number)
+            }
             _ if kind.is_time() => self.quoted_time(text, kind, meets_column)?,
             Kind::Bool => match text.trim().to_ascii_lowercase().as_str() {
                 "t" | "true" | "y" | "yes" | "on" | "1" => Some(Datum::Bool(true)),
@@ -83,9 +85,9 @@ impl Schema {
             Kind::Char => Some(Datum::Text(text.trim_end_matches(' ').to_owned())),
             Kind::Enum(nth) => return self.label(text, &self.enums[nth].1),
             // A constant for a column is checked against the type as it was declared, which need not be JSON.
-            Kind::Opaque if !meets_column => {
-                serde_json::from_str::<IgnoredAny>(text).ok().map(|_| Datum::Text(text.trim().to_owned()))
-            }
+            Kind::Opaque if !meets_column => serde_json::from_str::<IgnoredAny>(text)
+                .ok()
+                .map(|_| Datum::Text(text.trim().to_owned())),
             _ => Some(Datum::Text(text.to_owned())),
         };
         value.ok_or_else(|| {
@@ -100,6 +102,7 @@ impl Schema {
     fn quoted_number(&self, text: &str, kind: Kind, meets_column: bool) -> Option<Decimal> {
         let number = Decimal::parse(text.trim_matches(' '))?;
         let fits = match (self.engine, kind) {
+            (Engine::MySql, _) if kind.is_integer() && !meets_column => !text.contains('.'),
             (Engine::MySql, _) => {
                 meets_column || number.units.unsigned_abs() < 10_u128.pow(EXACT_DIGITS)
             }
@@ -121,7 +124,8 @@ impl Schema {
         };
         let Some(local) = time(whole).map(Datum::Time) else { return Ok(None) };
         let offset = offset.filter(|_| kind == Kind::TimestampTz || self.engine == Engine::MySql);
-        if offset.is_some() && self.engine == Engine::MySql && (!meets_column || kind == Kind::Date) {
+        if offset.is_some() && self.engine == Engine::MySql && (!meets_column || kind == Kind::Date)
+        {
             return refuse(
                 "MySQL heeds the offset of '{}' only where a time is stored in a column, or compared with one by a sign such as `<`. Write it in UTC, without the offset.",
                 "只有把时间写入列，或用 `<` 等符号与列比较时，MySQL 才会处理 '{}' 的偏移量。请改写成不带偏移量的 UTC 时间。",
