@@ -9,6 +9,7 @@
 //!   PostgreSQL's read/write dependencies, InnoDB's gap locks, and savepoints.
 //! - `SELECT` with aggregates, `GROUP BY`, `HAVING`, `DISTINCT`, `ORDER BY`, `LIMIT`, subqueries and the
 //!   locking clauses. `ORDER BY random()` takes any row. Plain reads may have inner and left joins, and correlated subqueries.
+//! - The operators, functions and casts that [`operations`] lists for each engine, with its types, ranges and rounding.
 //! - `INSERT`, `UPDATE` and `DELETE`, with `RETURNING` and each engine's upserts. MySQL counts the rows
 //!   that changed, as its command line does. With the wallet's `row-count matched` it counts as JDBC does.
 //! - Placeholders, MyBatis' XML, and the logs of ORMs, which become plain SQL first.
@@ -30,7 +31,7 @@
 //! - joins that lock or write, and correlated subqueries in writes and locking reads;
 //! - in MySQL's writes and locking reads, a comparison of a column without an index with a subquery;
 //! - InnoDB's locking scans whose locks depend on the plan, such as ranges of a secondary index;
-//! - results that depend on the clock, on the order of random UUIDs, or on how a quotient is rounded;
+//! - results that depend on the clock, or on the order of random UUIDs;
 //! - results that depend on a comparison that is not known, such as the order of `ann` and `Bob`: see `tree::likeness`.
 //!
 //! The limits are [`MAX_SQL_BYTES`], [`MAX_ROWS`], [`MAX_CALLS`] and `MAX_NESTING`.

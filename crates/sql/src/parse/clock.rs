@@ -7,7 +7,7 @@ use super::interval::{Interval, unnested};
 use super::kind::{Context, Kind, Typed, form_of, time};
 use super::lexer::Lexeme;
 use super::lower::Lower;
-use super::tree::{Datum, Engine, Expr, Op, Recipe, Refusal, Time, Timing, YEARS};
+use super::tree::{Cause, Datum, Engine, Expr, Op, Recipe, Refusal, Time, Timing, YEARS};
 use super::uncomputed::check_typed_literal;
 use super::{Read, forbid, refuse, unmodelled};
 
@@ -121,7 +121,7 @@ impl Lower<'_> {
         let signed =
             |interval: Interval| if *op == Binary::Minus { interval.negated() } else { interval };
         let interval = self.interval(right);
-        if interval.is_err()
+        if interval.as_ref().is_err_and(|refusal| refusal.cause != Cause::Rejected)
             && let ast::Expr::Interval(vague) = right
             && matches!(self.expr(left)?.0, Expr::Value(time) if time.relative().is_some())
         {

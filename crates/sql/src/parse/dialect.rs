@@ -1,5 +1,6 @@
 //! Syntax that only one server accepts. It chooses the engine that an answer is about.
 
+use super::kind::only_owner;
 use super::lexer::{self, Class, Lexeme, after, is_any, spelled};
 use super::tree::{Engine, Refusal};
 use super::{Read, collation};
@@ -58,6 +59,26 @@ fn in_definition(before: &[Lexeme], rest: &[Lexeme]) -> Option<(Engine, usize)> 
     }
 }
 
+/// Finds one engine's spelling of a value at the start of `rest`. Returns its length too.
+fn in_expression(rest: &[Lexeme]) -> Option<(Engine, usize)> {
+    match rest {
+        [cast, ..] if cast.is("::") => Some((Engine::Postgres, 1)),
+        [nulls, end, ..] if nulls.is("NULLS") && is_any(end, "FIRST LAST") => {
+            Some((Engine::Postgres, 2))
+        }
+        [interval, length, ..] if interval.is("INTERVAL") => match length.class {
+            Class::Number => Some((Engine::MySql, 2)),
+            Class::Text if length.text.contains(char::is_alphabetic) => Some((Engine::Postgres, 2)),
+            _ => None,
+        },
+        [name, ..] if name.is("make_interval") => Some((Engine::Postgres, 1)),
+        [name, open, ..] if name.class == Class::Word && open.is("(") => {
+            Some((only_owner(&name.text.to_lowercase())?, 1))
+        }
+        _ => None,
+    }
+}
+
 fn signs(statement: &[Lexeme]) -> Vec<(Engine, &[Lexeme])> {
     let is_mysql_lock = statement.iter().any(|word| is_any(word, "READ WRITE"));
     let assigns = is_any(&statement[0], "SELECT UPDATE");
@@ -71,7 +92,7 @@ fn signs(statement: &[Lexeme]) -> Vec<(Engine, &[Lexeme])> {
                 (Engine::MySql, 2)
             }
             _ if is_any(&statement[0], "CREATE ALTER") => in_definition(before, rest)?,
-            _ => return None,
+            _ => in_expression(rest)?,
         };
         Some((engine, &rest[..length]))
     };

@@ -6,7 +6,7 @@ use sqlparser::ast::{self, BinaryOperator as Binary, UnaryOperator as Unary};
 use super::formula::OperandShape;
 use super::kind::{Context, Kind, Typed, number_kind};
 use super::lower::{Lower, line_of, lowercase};
-use super::tree::{Datum, Decimal, Engine, Expr, Op, ROW_COUNT, Refusal, Shape, Type};
+use super::tree::{Cause, Datum, Decimal, Engine, Expr, Op, ROW_COUNT, Refusal, Shape, Type};
 use super::{Read, column, forbid, refuse, typo, unmodelled};
 
 fn negated(is_negated: bool, expr: Expr) -> Expr {
@@ -48,7 +48,7 @@ impl Lower<'_> {
             _ => !matches!(part, Expr::Value(_)),
         };
         if may_fail && !self.is_mysql() && !self.is_client && !expr.any(varies) {
-            self.schema.compute(expr, &[])?;
+            self.schema.compute(expr, &[]).map_err(|refusal| refusal.because(Cause::Rejected))?;
         }
         Ok(())
     }
@@ -93,9 +93,13 @@ impl Lower<'_> {
                 data_type,
                 format: None,
             } => {
-                self.check_cast_spelling(kind, data_type)?;
                 let value = self.expr(expr)?;
-                self.cast(value, data_type)
+                let cast = self.cast(value, data_type)?;
+                // `::` marks the whole file as PostgreSQL's. Whoever asks for MySQL gets its meaning there.
+                if *kind == ast::CastKind::Cast {
+                    self.check_cast_spelling(data_type)?;
+                }
+                Ok(cast)
             }
             ast::Expr::TypedString(ast::TypedString {
                 data_type,
@@ -345,12 +349,12 @@ impl Lower<'_> {
         self.compared(form, operands)
     }
 
-    /// Reads quoted text as MySQL does beside a column of times or of integers: with its offset, and with all its digits.
+    /// Reads quoted text as MySQL does beside a column of integers: with all its digits.
     fn beside_column(&self, mut sides: Vec<Typed>) -> Read<Vec<Typed>> {
         if let [(Expr::Column(_), own), quoted @ (_, Kind::Quoted)]
         | [quoted @ (_, Kind::Quoted), (Expr::Column(_), own)] = &mut sides[..]
             && self.is_mysql()
-            && (*own == Kind::Timestamp || own.is_integer())
+            && own.is_integer()
         {
             *quoted = (self.schema.assigned(quoted.clone(), *own)?, *own);
         }
@@ -478,12 +482,9 @@ impl Lower<'_> {
     }
 
     /// Refuses a cast that only the other engine can read.
-    fn check_cast_spelling(&self, kind: &ast::CastKind, target: &ast::DataType) -> Read<()> {
+    fn check_cast_spelling(&self, target: &ast::DataType) -> Read<()> {
         let written = target.to_string().to_uppercase();
         let name = written.split(['(', ' ']).next().unwrap_or_default();
-        if *kind == ast::CastKind::DoubleColon {
-            self.only_in_calls(Engine::Postgres, format!("::{target}"))?;
-        }
         let owner = match name {
             "DECIMAL" | "DEC" | "DATE" | "JSON" | "CHAR" => return Ok(()),
             "SIGNED" | "UNSIGNED" | "DATETIME" => Engine::MySql,

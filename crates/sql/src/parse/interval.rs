@@ -136,10 +136,7 @@ impl Lower<'_> {
                 self.only_in_calls(Engine::Postgres, "make_interval()")?;
                 self.made(function).map(Some)
             }
-            _ if let Some(text) = cast_to(expr, "interval") => {
-                self.only_in_calls(Engine::Postgres, expr)?;
-                self.worded(text).map(Some)
-            }
+            _ if let Some(text) = cast_to(expr, "interval") => self.worded(text).map(Some),
             _ => Ok(None),
         }
     }

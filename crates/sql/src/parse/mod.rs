@@ -44,7 +44,8 @@ mod write;
 
 use faultline_kernel::text::Short;
 use tree::{
-    Action, Datum, Engine, MAX_CALLS, MAX_SQL_BYTES, Never, Recipe, Refusal, Schema, Shared, Sql,
+    Action, Cause, Datum, Engine, MAX_CALLS, MAX_SQL_BYTES, Never, Recipe, Refusal, Schema, Shared,
+    Sql,
 };
 
 use super::tree;
@@ -80,6 +81,7 @@ fn only_in(owner: Engine, engine: Engine, sql: &str) -> Read<()> {
         "{0} 没有 `{1}`。请在这条语句的每一行末尾加上 `-- {2}`，再为 {0} 另写一条，每行都以 `-- {3}` 结尾。",
         &[engine.name(), sql, owner.id(), engine.id()],
     )
+    .map_err(|refusal| refusal.because(Cause::Rejected))
 }
 
 /// A directive, and the lexemes up to the next.

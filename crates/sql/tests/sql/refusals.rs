@@ -48,12 +48,12 @@ fn statements_and_clauses_that_are_not_modelled() {
         SELECT 1 UNION SELECT 2 => UNION
         SELECT v FROM t LIMIT 1 OFFSET 1 => OFFSET
         SELECT SUM(v) OVER () FROM t => OVER
-        SELECT AVG(v) FROM t => AVG
+        SELECT STDDEV(v) FROM t => STDDEV
         SELECT * FROM (SELECT 1) x => FROM (SELECT
         SELECT 1 FROM t RIGHT JOIN u ON 1 = 1 => RIGHT JOIN
         SELECT 1 FROM t JOIN u ON u.t = t.id FOR UPDATE => JOIN … FOR UPDATE
         SELECT /*+ NO_INDEX(t) */ 1 => NO_INDEX
-        SELECT 1 FROM u WHERE name LIKE 'a%' => LIKE
+        SELECT 1 FROM u WHERE name ILIKE 'a%' => ILIKE
         UPDATE t SET v = 1 FROM u => UPDATE … FROM
         UPDATE t SET id = 2 => primary key
         UPDATE t SET v = (SELECT COUNT(*) FROM u WHERE u.t = t.id) => correlated
@@ -80,7 +80,7 @@ fn mistakes_are_told_with_their_remedy() {
         SELECT id FROM t, u => ambiguous
         SELECT v, COUNT(*) FROM t => GROUP BY
         SELECT 1 FROM t WHERE SUM(v) > 0 => HAVING
-        SELECT 1 FROM u WHERE name = 1 => TEXT and INTEGER
+        SELECT 1 FROM u WHERE name = 1 => In `name = 1`, TEXT and
         INSERT INTO t VALUES (1, 2, 3) => one value for each
         INSERT INTO t (v) VALUES (1) => `id` is NOT NULL
         IF EXISTS (SELECT 1) THEN RETURN; END IF => run in the client
@@ -121,14 +121,14 @@ fn results_that_the_model_cannot_know() {
         SELECT DATE(NOW() + INTERVAL '1' HOUR) = CURRENT_DATE => depends on the clock
         SELECT NOW() + INTERVAL '1' MONTH > NOW() + INTERVAL '29' DAY => depends on the clock
         SELECT NOW() + INTERVAL '9000' YEAR => not modelled
-        SELECT 1 FROM u WHERE name < UUID() => UUID()
-        SELECT 1.0 / 3 => not exact
         SELECT v / 0 FROM t => / 0
         SELECT 99999999999999999999999 * 99999999999999999999999 => too large",
     );
+    check(&[Postgres], "SELECT gen_random_uuid() < gen_random_uuid() => UUID()");
     check(
         &[MySql],
         "
+        SELECT 1 FROM u WHERE name < UUID() => UUID()
         SELECT 1 FROM u WHERE t > 0 FOR UPDATE => query plan
         SELECT MAX(id) FROM u FOR UPDATE => query plan
         UPDATE t SET v = 1 WHERE id < 1 OR id > 5 => query plan

@@ -25,7 +25,7 @@ fn a_slip_in_an_unread_value_is_refused_by_both_engines() {
             {X} | UPDATE x SET at = NOW | 4: There is no column `NOW`
             {X} | UPDATE x SET n = 'abc' | 4: 'abc' does not fit `n`, whose type is INT
             {X} | UPDATE x SET at = 5 | 4: 5 does not fit `at`
-            {X} | UPDATE x SET at = :amount | 4: TIMESTAMP and INTEGER do not mix
+            {X} | UPDATE x SET at = :amount | 4: In `at = :amount`, 
             {X} | UPDATE x SET detail = 'paid' | 4: 'paid' does not fit `detail`
             {X} | UPDATE x SET note = lower() | 4: `lower` has the wrong number of arguments
             {X} | UPDATE x SET note = CAST(md5('a') AS CHRA) | 4: The type `CHRA` is unknown"));

@@ -3,6 +3,7 @@
 use faultline_sql::Engine::{self, MySql, Postgres};
 use faultline_sql::{Level, read};
 
+use super::calls::file_with;
 use super::refusals::assert_refused;
 use super::search::verdict;
 use super::values::check;
@@ -37,8 +38,8 @@ fn quoted_text_takes_the_type_beside_it() {
         SELECT COUNT(*) FROM orders WHERE day = '2024-03-01 10:00:00' => 1 | 0
         SELECT COUNT(*) FROM orders WHERE day IN ('2024-03-01 10:00:00', '2024-03-05') => 1 | 0
         SELECT COUNT(*) FROM orders WHERE DATE(seen) >= '2024-03-01 10:00:00' => 1 | 0
-        SELECT COUNT(*) FROM orders WHERE sent = '2024-03-01 10:00:00+01:00' => 1
-        SELECT COUNT(*) FROM orders WHERE seen = '2024-03-01 10:00:00+01:00' => 0 | 1",
+        UPDATE orders SET sent = '2024-03-01 12:00:00+01:00'; SELECT MAX(sent) FROM orders => '2024-03-01 11:00:00'
+        UPDATE orders SET seen = '2024-03-01 12:00:00+01:00'; SELECT MAX(seen) FROM orders => '2024-03-01 12:00:00' | '2024-03-01 11:00:00'",
     );
 }
 
@@ -143,7 +144,8 @@ fn what_the_table_lacks_is_refused_in_the_files_words() {
         "
         SELECT cents - '0.1' FROM orders => Write a number without quotes
         SELECT COALESCE(day, '2099-12-31') FROM orders => CAST('2024-01-31' AS DATE)
-        SELECT cents::bigint FROM orders => MySQL has no `::BIGINT`
+        SELECT CAST(cents AS BIGINT) FROM orders => MySQL has no `CAST(… AS BIGINT)`
+        SELECT 1 FROM orders WHERE sent < '2024-03-01 10:00:00+01:00' => may drop it here
         SELECT id FROM orders ORDER BY code NULLS LAST => MySQL has no `NULLS LAST`",
     );
 }
@@ -167,4 +169,25 @@ fn an_offset_is_refused_beside_a_dump_in_another_zone() {
         DELETE FROM holds WHERE until = '2024-03-01 10:00:00+01:00';";
     assert_refused(Postgres, file, 5, "the server’s own zone");
     read(&file.replace(":00+01'", ":00+00'"), Postgres).unwrap();
+}
+
+#[test]
+fn one_engines_spelling_leaves_the_other_out() {
+    for (value, other) in [
+        ("IFNULL(v, 0)", Postgres),
+        ("v::bigint", MySql),
+        ("CASE WHEN NOW() > NOW() - INTERVAL '1 day' THEN 1 END", MySql),
+        ("CASE WHEN NOW() > NOW() - INTERVAL 1 DAY THEN 1 END", Postgres),
+    ] {
+        let file = file_with(&format!("UPDATE t SET v = {value}"));
+        let is_left_out = |engine| match read(&file, engine) {
+            Ok(recipe) => recipe.foreign.is_some(),
+            Err(refusal) => refusal.is_for_other_engine,
+        };
+        assert_eq!(
+            Engine::ALL.map(is_left_out),
+            Engine::ALL.map(|engine| engine == other),
+            "{value}"
+        );
+    }
 }

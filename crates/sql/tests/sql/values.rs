@@ -32,8 +32,9 @@ pub(super) fn check(engines: &[Engine], setup: &str, cases: &str) {
 fn decimals_are_exact() {
     check(&Engine::ALL, SHOP, "
         SELECT balance + 0.2 FROM users WHERE id = 2 => 0.30
-        SELECT balance * 0.015, -balance, ROUND(2.5), 7 % 4, 1.0 / 8 FROM users WHERE id = 1 => (1.50000, -100.00, 3, 3, 0.125)
-        SELECT 7 / 2 => 3 | 3.5
+        SELECT balance * 0.015, -balance, ROUND(2.5), 7 % 4 FROM users WHERE id = 1 => (1.50000, -100.00, 3, 3)
+        SELECT 1.0 / 8 => 0.12500000000000000000 | 0.12500
+        SELECT 7 / 2 => 3 | 3.5000
         UPDATE users SET balance = 1.005 WHERE id = 1.0; SELECT balance FROM users WHERE id = '1' => 1.01
         UPDATE users SET balance = 10000 => 22003 | 1264
         SELECT CAST('1.25' AS DECIMAL(4, 1)) => 1.3");
@@ -56,7 +57,7 @@ fn constraints_hold() {
 #[test]
 fn functions_and_conditions_follow_each_engine() {
     check(&Engine::ALL, SHOP, "
-        SELECT COALESCE(NULL, 2), IFNULL(1, 2), ABS(-3), LEAST(4, 5), NULLIF(1, 1) => (2, 1, 3, 4, NULL)
+        SELECT COALESCE(NULL, 2), COALESCE(1, 2), ABS(-3), LEAST(4, 5), NULLIF(1, 1) => (2, 1, 3, 4, NULL)
         SELECT GREATEST(1, NULL), CONCAT('a', 1, NULL) => (1, 'a1') | (NULL, NULL)
         SELECT 1 < 2, 1 IN (2, NULL), NULL IS NOT TRUE => (TRUE, NULL, TRUE) | (1, NULL, 1)
         SELECT id FROM users WHERE id BETWEEN 2 AND 3 AND id NOT IN (3) OR 1 > id => 2
@@ -113,11 +114,10 @@ fn times_and_uuids_have_stand_ins() {
         INSERT INTO ledger (user_id) VALUES (2); SELECT id, at FROM ledger WHERE user_id = 2 => (3, NOW())
         SELECT CURRENT_TIMESTAMP + INTERVAL '1' DAY => NOW() + INTERVAL '1' DAY");
     let setup = "CREATE TABLE t (id UUID PRIMARY KEY DEFAULT gen_random_uuid(), n INT); INSERT INTO t (n) VALUES (1)";
-    check(
-        &Engine::ALL,
-        setup,
-        "INSERT INTO t VALUES (UUID(), 2), (DEFAULT, 3); SELECT COUNT(DISTINCT id) FROM t => 3",
-    );
+    for (engine, uuid) in [(Postgres, "gen_random_uuid()"), (MySql, "UUID()")] {
+        let insert = format!("INSERT INTO t VALUES ({uuid}, 2), (DEFAULT, 3)");
+        check(&[engine], setup, &format!("{insert}; SELECT COUNT(DISTINCT id) FROM t => 3"));
+    }
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn tables_of_a_mysql_dump_work_on_both_engines() {
         UPDATE wallet SET cents = cents - 11 => 22003 | 1690
         SELECT id FROM wallet WHERE cents - 11 >= 0 => (0 rows) | 1690
         UPDATE wallet SET fee = -1 => 22003 | 1264
-        UPDATE wallet SET state = 'gone' => 22P02 | 1265
+        UPDATE wallet SET state = 'gone' => 'gone' is not a label of its enum. Write one of these: open, closed.
         INSERT INTO wallet (owner) VALUES ('a') => 23505 | 1062",
     );
 }

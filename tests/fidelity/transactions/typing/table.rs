@@ -65,15 +65,6 @@ pub(super) fn compare(mut both: Beside) {
 
     let mut answered = Vec::new();
     for form in &forms {
-        eprintln!(
-            "XX {form} {:?} {}",
-            std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs()
-                % 1000,
-            both.differences.len()
-        );
-        if std::env::var("FORM").is_ok_and(|f| !f.split('|').any(|f| form.contains(f))) {
-            continue;
-        }
         let written = form.replace("#…", "#, #");
         let mut lists: Vec<Vec<&Operand>> = vec![Vec::new()];
         for _ in written.matches('#') {
@@ -95,13 +86,7 @@ pub(super) fn compare(mut both: Beside) {
             }
         }
     }
-    if std::env::var("FORM").map_or(true, |f| f.contains("ASSIGN")) {
-        compare_assignments(&mut both, &operands);
-    }
-    both.assert_no_difference();
-    if std::env::var("FORM").is_ok() {
-        return;
-    } // XX
+    compare_assignments(&mut both, &operands);
 
     for row in rows.iter().filter(|row| !row.is_refused()) {
         let has_own_kinds = |list: &[&Operand]| {

@@ -127,8 +127,8 @@ impl Schema {
         if offset.is_some() && self.engine == Engine::MySql && (!meets_column || kind == Kind::Date)
         {
             return refuse(
-                "MySQL heeds the offset of '{}' only where a time is stored in a column, or compared with one by a sign such as `<`. Write it in UTC, without the offset.",
-                "只有把时间写入列，或用 `<` 等符号与列比较时，MySQL 才会处理 '{}' 的偏移量。请改写成不带偏移量的 UTC 时间。",
+                "MySQL 8.4 heeds the offset of '{}' where it stores a time, and may drop it here. Write it in UTC, without the offset.",
+                "MySQL 8.4 在写入时间时会处理 '{}' 的偏移量，在这里却可能丢掉它。请改写成不带偏移量的 UTC 时间。",
                 &[text],
             );
         } else if offset.is_some() && self.timing.is_local {

@@ -10,7 +10,7 @@ mod table;
 pub(super) use literal::{number_kind, time};
 pub(super) use table::Context;
 pub use table::{Operation, operations};
-pub(super) use table::{form_of, value_of};
+pub(super) use table::{form_of, only_owner, value_of};
 
 use super::tree::{Engine, Expr, Schema, Type};
 

@@ -257,6 +257,14 @@ pub(super) fn is_form_of(engine: Engine, form: &str) -> bool {
     !operations(engine, |known| known == form).is_empty()
 }
 
+/// Finds the engine that alone has a function of this name.
+pub(in crate::parse) fn only_owner(function: &str) -> Option<Engine> {
+    let is_named = |form: &str| form.split('(').next() == Some(function);
+    let mut rows = CALLS.iter().filter(|rows| rows.forms.iter().any(|(form, _)| is_named(form)));
+    let &[owner] = rows.next()?.engines else { return None };
+    rows.all(|rows| rows.engines == [owner]).then_some(owner)
+}
+
 /// Returns the value of a form without operands, in whichever engine has it.
 pub(in crate::parse) fn value_of(form: &str) -> Option<Datum> {
     CALLS.iter().flat_map(|rows| rows.forms).find_map(|(known, meaning)| match meaning {
