@@ -400,6 +400,11 @@ impl Lower<'_> {
 
     /// Converts the operands of a comparison, and returns them with its operator.
     fn comparable(&self, form: &str, operands: Vec<Typed>) -> Read<(Op, Vec<Expr>)> {
+        // MySQL moves a quoted time as text, and would compare it with other quoted text as such.
+        let moves_text = &mut |part: &Expr| matches!(part, Expr::Apply(Op::Shift, of) if matches!(&of[0], Expr::Value(time) if time.relative().is_none()));
+        let are_texts = operands.iter().any(|(_, kind)| *kind == Kind::Quoted)
+            && operands.iter().any(|(operand, _)| operand.any(moves_text));
+        forbid(&[(self.is_mysql() && are_texts, "'…' + INTERVAL … < '…'")])?;
         let row = self.schema.resolved(form, operands)?;
         let (op, kind) = (row.op().cloned().unwrap_or(Op::Eq), row.takes);
         let is_ordered = !matches!(op, Op::Eq | Op::Ne);

@@ -26,6 +26,24 @@ fn unpredictable(value: &Datum) -> Stop {
     ))
 }
 
+/// Refuses an operand's error if another operand decides the result. A server may then never compute this one.
+fn unless_skipped<'e>(
+    stop: Stop,
+    failed: &Expr,
+    all: &'e [Expr],
+    decides: impl Fn(&'e Expr) -> bool,
+) -> Stop {
+    let mut others = all.iter().filter(|other| !std::ptr::eq(*other, failed));
+    if !matches!(stop, Stop::Fail(..)) || !others.any(decides) {
+        return stop;
+    }
+    Stop::Refuse(Refusal::new(
+        "A value here does not fit its type, and the server may or may not compute it. Use a wider type, such as BIGINT.",
+        "这里有个值超出了类型的范围，而数据库不一定会计算它。请改用范围更大的类型，例如 BIGINT。",
+        &[],
+    ))
+}
+
 /// Writes a value as `CONCAT` does.
 fn plain_text(value: &Datum) -> Attempt<String> {
     match value {
@@ -105,7 +123,11 @@ impl Schema {
                 let decisive = *op == Op::Or;
                 let mut result = Datum::Bool(!decisive);
                 for part in parts {
-                    match of(part)?.truth() {
+                    let decides = |other| of(other).is_ok_and(|own| own.truth() == Some(decisive));
+                    match of(part)
+                        .map_err(|stop| unless_skipped(stop, part, parts, decides))?
+                        .truth()
+                    {
                         Some(truth) if truth == decisive => return Ok(Datum::Bool(decisive)),
                         Some(_) => {}
                         None => result = Datum::Null,
@@ -130,8 +152,10 @@ impl Schema {
                 }
             }
             _ => {
+                let decides = |other| *op == Op::In || matches!(of(other), Ok(Datum::Null));
                 for part in parts {
-                    values.push(of(part)?);
+                    values
+                        .push(of(part).map_err(|stop| unless_skipped(stop, part, parts, decides))?);
                 }
             }
         }
