@@ -19,6 +19,7 @@ mod python;
 mod released_class;
 mod rush_hour;
 mod sql;
+mod sql_choices;
 mod sql_clock;
 mod sql_cures;
 mod sql_first_answer;

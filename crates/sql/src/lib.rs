@@ -2,13 +2,13 @@
 //!
 //! [`read`] turns a file into a [`Recipe`]. The recipe starts a [`Server`], and a [`Call`] for each of
 //! its `-- run:` lines. Both are plain values, so a search can copy and compare them. The caller decides
-//! who runs next, who wakes, who is the victim of a deadlock, and which row a random order takes.
+//! who runs next, who wakes, who is the victim of a deadlock, and which row comes first where SQL leaves that open.
 //!
 //! # What is modelled
 //! - Read committed, repeatable read and serializable, as each engine has them: snapshots, row locks,
 //!   PostgreSQL's read/write dependencies, InnoDB's gap locks, and savepoints.
 //! - `SELECT` with aggregates, `GROUP BY`, `HAVING`, `DISTINCT`, `ORDER BY`, `LIMIT`, subqueries and the
-//!   locking clauses. `ORDER BY random()` takes any row. Plain reads may have inner and left joins, and correlated subqueries.
+//!   locking clauses. Ties and `ORDER BY random()` take any row: see `server::choice`. Plain reads may have inner and left joins, and correlated subqueries.
 //! - The operators, functions and casts that [`operations`] lists for each engine, with its types, ranges and rounding.
 //! - `INSERT`, `UPDATE` and `DELETE`, with `RETURNING` and each engine's upserts. MySQL counts the rows
 //!   that changed, as its command line does. With the wallet's `row-count matched` it counts as JDBC does.
@@ -39,7 +39,7 @@
 //! # Where real servers can differ
 //! - They choose an index by cost, and the model by rule: see [`Server::assumed_indexes`]. In
 //!   PostgreSQL's serializable level, another plan can fail other transactions with 40001.
-//! - Rows without `ORDER BY` come in the order of a key. Indexes, and so gap locks, order text by code point.
+//! - A statement that takes several rows locks, writes and numbers them in the order of a key. Indexes, and so gap locks, order text by code point.
 //! - InnoDB purges old index entries later, and ends a cycle through both `GET_LOCK` and row locks only
 //!   by a timeout. It can grant a lock out of the order of arrival.
 //! - MySQL pads the result of `COALESCE` and `CASE` with zeros, and skips more `AUTO_INCREMENT` numbers
@@ -82,7 +82,9 @@ pub use parse::Marked;
 pub use parse::{Kind, Operation, operations};
 pub use parse::{read, read_setup, read_statement};
 pub use serial::{Anomaly, SerialOrders};
-pub use server::{Abort, Answer, Failure, OtherLock, RowView, Server, Session, TableView};
+pub use server::{
+    Abort, Answer, Candidate, Failure, OtherLock, RowView, Server, Session, TableView,
+};
 pub use server::{
     Committed, Executed, Race, RaceKind, RuleInputs, SqlHistory, Unhashed, UnobservedIds,
 };

@@ -1,10 +1,8 @@
-//! What the model leaves open or passes over: the row that a random order takes, and policies.
+//! What the model leaves open or passes over: the row that a tie or a random order takes, and policies.
 
 use std::collections::BTreeSet;
 
-use faultline_sql::{
-    Answer, Engine, Level, Next, Server, Session, read, read_setup, read_statement,
-};
+use faultline_sql::{Answer, Engine, Level, Next, Session, read, read_setup, read_statement};
 
 use super::real::{Real, Response};
 
@@ -36,28 +34,84 @@ pub(crate) fn a_random_order_takes_the_rows_that_mysql_takes() {
 }
 
 fn compare_draws(engine: Engine, random: &str) {
-    let (mut real, recipe) = (Real::start(engine), read_setup(PRIZES, engine).unwrap());
-    let statement = |text: &str| read_statement(&recipe, text).expect(text);
+    let mut real = Real::start(engine);
     for draw in DRAWS.map(|draw| draw.replace("RANDOM()", random)) {
         real.reset(PRIZES, Level::ReadCommitted);
         let theirs: BTreeSet<Outcome> = (0..TRIES).map(|_| real_draw(&mut real, &draw)).collect();
-
-        let mut server = recipe.server(Level::ReadCommitted).unwrap();
-        server.execute_all(RIVAL, &["BEGIN", HOLD].map(statement));
-        let answer = server.execute_all(TAKER, &["BEGIN", &draw].map(statement));
-        let (mut open, mut ours) = (vec![(server, answer)], BTreeSet::new());
-        while let Some((mut server, answer)) = open.pop() {
-            if answer.is_some() {
-                ours.insert([answer, server.execute(RIVAL, &statement(FREE))].map(values));
-            }
-            for nth in 0..server.undecided().map_or(0, |(_, rows)| rows) {
-                let mut picked: Server = server.clone();
-                let answer = picked.pick(TAKER, nth);
-                open.push((picked, answer));
-            }
-        }
-        assert_eq!(ours, theirs, "{draw}");
+        assert_eq!(our_draws(engine, PRIZES, &draw), theirs, "{draw}");
     }
+}
+
+const TIES: [&str; 7] = [
+    "SELECT id FROM prizes LIMIT 1",
+    "SELECT id FROM prizes WHERE tier > 0 LIMIT 1",
+    "SELECT id FROM prizes ORDER BY tier LIMIT 1",
+    "SELECT id FROM prizes LIMIT 1 FOR UPDATE SKIP LOCKED",
+    "SELECT tier FROM prizes WHERE id < 4 LIMIT 2 FOR SHARE SKIP LOCKED",
+    "SELECT (SELECT id FROM prizes ORDER BY tier LIMIT 1)",
+    "SELECT a.id FROM prizes a JOIN prizes b ON b.id = a.tier WHERE b.tier = 1 LIMIT 1",
+];
+
+/// Every row of the model is PostgreSQL's for some order of the inserts.
+pub(crate) fn a_tie_may_give_any_row_that_postgresql_takes() {
+    let mut real = Real::start(Engine::Postgres);
+    for draw in TIES {
+        assert_eq!(
+            our_draws(Engine::Postgres, PRIZES, draw),
+            real_ties(&mut real, "", draw),
+            "{draw}"
+        );
+    }
+}
+
+/// MySQL takes one of the model's rows, in any order of the inserts, and also through an index that reverses two of them.
+pub(crate) fn a_tie_may_give_any_row_that_mysql_takes() {
+    const INDEX: &str =
+        "UPDATE prizes SET tier = 3 WHERE id = 1; CREATE INDEX by_tier ON prizes (tier);";
+    let mut real = Real::start(Engine::MySql);
+    let plain = TIES.iter().filter(|draw| !draw.contains("FOR "));
+    for (more, draw) in TIES.iter().map(|draw| ("", draw)).chain(plain.map(|draw| (INDEX, draw))) {
+        let ours = our_draws(Engine::MySql, &format!("{PRIZES}{more}"), draw);
+        let theirs = real_ties(&mut real, more, draw);
+        assert!(theirs.is_subset(&ours), "{more} {draw}: {theirs:?}, the model {ours:?}");
+    }
+}
+
+/// Collects a draw's outcomes over all orders in which the rows can be stored.
+fn real_ties(real: &mut Real, more: &str, draw: &str) -> BTreeSet<Outcome> {
+    const ROWS: [&str; 4] = ["(1, 1)", "(2, 1)", "(3, 2)", "(4, 1)"];
+    let mut outcomes = BTreeSet::new();
+    for nth in 0..24 {
+        let mut rows = ROWS.to_vec();
+        let order = [nth / 6, nth / 2 % 3, nth % 2, 0].map(|place| rows.remove(place));
+        real.reset(
+            &(PRIZES.replace(&ROWS.join(", "), &order.join(", ")) + more),
+            Level::ReadCommitted,
+        );
+        outcomes.insert(real_draw(real, draw));
+    }
+    outcomes
+}
+
+fn our_draws(engine: Engine, setup: &str, draw: &str) -> BTreeSet<Outcome> {
+    let recipe = read_setup(setup, engine).unwrap();
+    let statement = |text: &str| read_statement(&recipe, text).expect(text);
+    let mut server = recipe.server(Level::ReadCommitted).unwrap();
+    server.execute_all(RIVAL, &["BEGIN", HOLD].map(statement));
+    let answer = server.execute_all(TAKER, &["BEGIN", draw].map(statement));
+    let answered = server.outcomes(answer).into_iter().filter(|(_, answer)| answer.is_some());
+    let outcomes =
+        answered.map(|(mut server, answer)| [answer, server.execute(RIVAL, &statement(FREE))]);
+    outcomes.map(|answers| sorted(draw, answers.map(values))).collect()
+}
+
+/// Sorts the values whose order no statement asks for.
+fn sorted(draw: &str, [mut taken, mut free]: Outcome) -> Outcome {
+    if !draw.contains("ORDER BY") {
+        taken.sort();
+    }
+    free.sort();
+    [taken, free]
 }
 
 fn real_draw(real: &mut Real, draw: &str) -> Outcome {
@@ -72,7 +126,7 @@ fn real_draw(real: &mut Real, draw: &str) -> Outcome {
     for session in [TAKER, RIVAL] {
         ask(session, "ROLLBACK");
     }
-    outcome
+    sorted(draw, outcome)
 }
 
 fn values(answer: Option<Answer>) -> Vec<String> {

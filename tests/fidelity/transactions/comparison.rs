@@ -24,7 +24,7 @@ pub(super) fn confirmed<T>(
     run().or_else(|_| run()).inspect(|_| println!("differed only at first:\n{first}"))
 }
 
-/// The ways in which the model can come to rest after a statement: one for each deadlock victim.
+/// The ways in which the model can come to rest after a statement: one for each deadlock victim and each pick of rows.
 #[derive(Default)]
 pub(super) struct Forecast {
     ends: Vec<(Server, Answers)>,
@@ -36,18 +36,34 @@ pub(super) struct Forecast {
 impl Forecast {
     fn new(server: Server, session: Session, answer: Option<Answer>) -> Forecast {
         let mut forecast = Forecast::default();
-        forecast.settle(server, answer.map(|answer| (session, answer)).into_iter().collect());
+        forecast.follow(server, Answers::new(), session, answer);
         forecast
     }
 
-    fn settle(&mut self, mut server: Server, mut answers: Answers) {
-        while let [session, others @ ..] = server.runnable().as_slice() {
+    /// Goes on from a statement's answer, with each row that it may have yet to pick.
+    fn follow(
+        &mut self,
+        server: Server,
+        answers: Answers,
+        session: Session,
+        answer: Option<Answer>,
+    ) {
+        for (server, answer) in server.outcomes(answer) {
+            let mut answers = answers.clone();
+            answers.extend(answer.map(|answer| (session, answer)));
+            self.settle(server, answers);
+        }
+    }
+
+    fn settle(&mut self, mut server: Server, answers: Answers) {
+        if let [session, others @ ..] = server.runnable().as_slice() {
             self.is_race |= !others.is_empty();
             // InnoDB grants a lock by the waiters' weights, which need not give the order of arrival.
             let has_rival =
                 (0..MAX_CALLS as u32).any(|it| server.waits_for(Session(it)).contains(session));
             self.is_race |= has_rival && server.engine() == Engine::MySql;
-            answers.extend(server.resume(*session).map(|answer| (*session, answer)));
+            let answer = server.resume(*session);
+            return self.follow(server, answers, *session, answer);
         }
         let cycle = server.deadlocked();
         for &victim in &cycle {

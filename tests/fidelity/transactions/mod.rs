@@ -9,6 +9,7 @@ pub(crate) mod collations;
 mod comparison;
 pub(crate) mod cures;
 pub(crate) mod mysql_session;
+pub(crate) mod names;
 pub(crate) mod pasted;
 pub(crate) mod printed;
 mod random;

@@ -3,6 +3,7 @@
 
 use faultline_kernel::{Action, NodeId, Refusal, Span};
 use faultline_protocols::simulation::{Health, Simulation};
+use faultline_protocols::wallet::PICK;
 use faultline_protocols::wording::next_statement;
 
 use super::instruction::Instruction;
@@ -15,6 +16,12 @@ const MOST_STEPS: usize = 64;
 pub fn has_turn(world: &Simulation, node: NodeId) -> bool {
     let name = next_statement().name;
     world.health(node) == Some(Health::Up) && world.timers(node).iter().any(|it| it.name == name)
+}
+
+/// Lists the timers that pick a row for the statement under way, each with its node.
+pub(crate) fn picks(world: &Simulation) -> Vec<(NodeId, String)> {
+    let timers = |node| world.timers(node).into_iter().map(move |timer| (node, timer.name));
+    world.world().node_ids().flat_map(timers).filter(|(_, name)| name.starts_with(PICK)).collect()
 }
 
 /// Fires a timer now, and delivers all resulting messages before any other timer fires.
@@ -37,7 +44,10 @@ pub fn take_turn(run: &mut Timeline, node: NodeId) -> Result<(), Refusal> {
     choose(run, node, next_statement().name)?;
     for _ in 0..MOST_STEPS {
         let world = run.world();
-        if world.world().node_ids().any(|it| has_turn(world, it)) || run.step().is_err() {
+        let is_ready = world.world().node_ids().any(|it| has_turn(world, it));
+        if let Some((database, first)) = picks(world).into_iter().next() {
+            choose(run, database, first)?;
+        } else if is_ready || run.step().is_err() {
             break;
         }
     }

@@ -117,6 +117,7 @@ impl<'a> Damage<'a> {
         for step in linked.chain(triggers).chain(self.lineage(self.step).into_iter().take(3)) {
             outline.draw_step(step);
         }
+        own_sql::tell_picks(self, &mut outline);
         self.tell_faults_and_damage(&mut outline);
         self.tell_key_steps(&mut outline);
         outline.finish(&self.bare_headline(), false)

@@ -87,6 +87,7 @@ pub(super) fn anomaly(
     if race.kind != RaceKind::UncheckedRowCount && !needs_race {
         return None;
     }
+    tell_picks(damage, outline);
     tell_race(facts, outline, &race);
     let (read, write) = (race.read.sql.line(), race.write.sql.line());
     let unlock = transcript.early_unlock(&race);
@@ -112,6 +113,19 @@ pub(super) fn anomaly(
         step: guilty.0,
         source: CulpritSource::OwnLine(guilty.1),
     })
+}
+
+/// Names the rows that the calls got where SQL leaves the order open.
+pub(super) fn tell_picks(damage: &Damage<'_>, outline: &mut Outline<'_>) {
+    let facts = damage.facts;
+    for pick in transcript::up_to(facts.run, damage.step).iter().flat_map(|told| &told.picked) {
+        let text = facts.say(
+            "Line {0} may take any of several rows, and {1} gets {2}",
+            "第 {0} 行的语句有多行数据可选，{1} 拿到的是 {2}",
+            &[&pick.row.line.to_string(), app(facts, pick.call), &pick.row.name],
+        );
+        outline.say(pick.step, KeyKind::Premise, &text);
+    }
 }
 
 fn tell_race(facts: &RunFacts<'_>, outline: &mut Outline<'_>, race: &Race) {

@@ -1,5 +1,6 @@
 //! The database as a node. [`Server`] executes the statements; this file adds connections and time-outs.
 
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use faultline_kernel::text::Text;
@@ -23,7 +24,7 @@ const DEADLOCK_TIMEOUT: Span = Span::s(1);
 /// `innodb_lock_wait_timeout`. PostgreSQL's `lock_timeout` is off.
 const LOCK_WAIT_TIMEOUT: Span = Span::s(50);
 
-/// The beginning of the names of the timers that choose a row for `ORDER BY random()`.
+/// The beginning of the names of the timers that choose a row where SQL leaves the order open.
 pub const PICK: &str = "choose-row-";
 
 pub(super) struct Database {
@@ -81,17 +82,31 @@ pub(super) enum Timer {
     Idle(NodeId),
     /// A lock timeout that the session has set itself. Unlike the default one, it is tried in every order.
     OwnLockWait(NodeId),
-    /// The choice of this row, from 0, for `ORDER BY random()`.
-    Pick(usize),
+    /// The choice of this row, from 0, among those that a statement may take.
+    Pick(usize, RowName),
+}
+
+/// A name such as `lots (id 2)`. The server's state decides it, so it adds nothing to a fingerprint.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct RowName(String);
+
+impl Hash for RowName {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 impl Timed for Timer {
     fn words(&self) -> TimerWords {
         let (app, name, title, fired) = match *self {
-            Timer::Pick(nth) => {
-                let title = Text::new("picks row {}", "选中第 {} 行");
-                let fired = Text::new("{it} picks row {} at random", "{it}随机选中第 {} 行");
-                return TimerWords::new(PICK, title, fired).of(nth + 1);
+            Timer::Pick(nth, RowName(ref row)) => {
+                let title = Text::new("picks {}", "选中 {}");
+                let fired = Text::new(
+                    "{it} may take any of several rows, and picks {}",
+                    "{it}有多行可选，选中了 {}",
+                );
+                return TimerWords {
+                    of: row.clone(),
+                    ..TimerWords::new(PICK, title, fired).of(nth + 1)
+                };
             }
             Timer::Wake { app, .. } => (
                 app,
@@ -169,7 +184,7 @@ impl Actor for Database {
             Timer::LockWait(app) | Timer::OwnLockWait(app) => {
                 rule!(self.abort(memory, app, Abort::LockTimeout, cx))
             }
-            Timer::Pick(nth) => rule!(self.pick(memory, nth, cx)),
+            Timer::Pick(nth, _) => rule!(self.pick(memory, nth, cx)),
             Timer::Idle(app) => rule!(close_session(memory, app, cx)),
         };
         self.schedule_waiters(memory, cx);
@@ -225,7 +240,7 @@ impl Database {
         self.reply_or_wait(memory, app, answer, cx);
     }
 
-    /// Lets the statement that sorts by `random()` take one of its rows.
+    /// Lets a statement take one of the rows whose order SQL leaves open.
     fn pick(&self, memory: &mut Memory, nth: usize, cx: &mut Context) {
         let Some((undecided, _)) = memory.server.undecided() else { return };
         let answer = memory.server.pick(undecided, nth);
@@ -317,8 +332,9 @@ impl Database {
             runnable = memory.server.runnable();
         }
         let ranked = |sessions: Vec<Session>| (0..).zip(sessions.into_iter().map(app_of));
-        let (choices, wait): (Vec<Timer>, _) = if let Some((_, rows)) = memory.server.undecided() {
-            ((0..rows).map(Timer::Pick).collect(), Span::ZERO)
+        let (choices, wait): (Vec<Timer>, _) = if memory.server.undecided().is_some() {
+            let rows = memory.server.candidates().into_iter().enumerate();
+            (rows.map(|(nth, row)| Timer::Pick(nth, RowName(row.name))).collect(), Span::ZERO)
         } else if runnable.is_empty() {
             let victims = ranked(memory.server.deadlocked());
             let wait = if self.engine == Engine::Postgres { DEADLOCK_TIMEOUT } else { Span::ZERO };

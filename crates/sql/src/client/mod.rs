@@ -15,7 +15,7 @@ pub use trail::{Lookup, Trail};
 
 use super::server::{Answer, Failure, Fault, Server, Session, Unhashed};
 use super::tree::{
-    Action, Datum, Engine, Expr, Program, ROW_COUNT, Recipe, Refusal, Returned, Sql, Step,
+    Action, Datum, Engine, Expr, Kept, Program, ROW_COUNT, Recipe, Refusal, Returned, Sql, Step,
 };
 
 /// The step that a call takes next.
@@ -83,20 +83,22 @@ impl Recipe {
         call
     }
 
-    /// Makes a whole call while no other is under way.
+    /// Makes a whole call while no other is under way. `pick` [decides](Server::decide) where the order of rows is open.
     pub(crate) fn run_alone(
         &self,
         call: usize,
         server: &mut Server,
         session: Session,
+        pick: &mut dyn FnMut(&Server, usize) -> usize,
     ) -> Result<Ending, Refusal> {
         let mut call = self.call(call);
         loop {
             match call.next(self) {
-                Next::Send(statements) => match server.execute_all(session, &statements) {
-                    Some(answer) => call.hear(self, &answer),
-                    None => return Err(Refusal::unmodelled("LOCK")),
-                },
+                Next::Send(statements) => {
+                    let answer = server.execute_all(session, &statements);
+                    let answer = server.decide(answer, pick);
+                    call.hear(self, &answer.ok_or_else(|| Refusal::unmodelled("LOCK"))?);
+                }
                 Next::Lock(_) | Next::Unlock(_) => call.locked(self),
                 Next::End(ending) => return Ok(ending),
                 Next::Refused(refusal) => return Err(refusal),
@@ -330,7 +332,7 @@ impl Call {
         let Some(Step::Send(command, into)) = self.step(recipe) else { return };
         let (count, rows) = match answer {
             Answer::Done(_, Some(count)) => (*count, &[][..]),
-            Answer::Rows(rows) if command.keeps_last_row => {
+            Answer::Rows(rows) if command.kept == Kept::Last => {
                 (rows.len() as u64, &rows[rows.len().saturating_sub(1)..])
             }
             Answer::Rows(rows) => (rows.len() as u64, &rows[..]),
@@ -343,7 +345,7 @@ impl Call {
             let mut values = rows.iter().flatten().cloned();
             for &slot in into {
                 self.variables[slot] =
-                    values.next().or((!command.is_cursor).then_some(Datum::Null));
+                    values.next().or((!command.kept.is_cursor()).then_some(Datum::Null));
             }
         }
     }

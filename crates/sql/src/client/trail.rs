@@ -61,7 +61,7 @@ impl Trail {
             && let Answer::Rows(_) | Answer::Done(_, Some(_)) = answer
         {
             let query = Sql::new(command, &before.variables);
-            let is_lookup = !command.is_cursor
+            let is_lookup = !command.kept.is_cursor()
                 && matches!(&command.action, Action::Select(select) if is_repeatable(select));
             if !command.sets_user_variables || *answer != Answer::Rows(Vec::new()) {
                 for (column, slot) in into.iter().enumerate() {

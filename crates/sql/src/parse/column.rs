@@ -2,7 +2,7 @@
 
 use sqlparser::ast;
 
-use super::lower::lowercase;
+use super::identifier::stored_name;
 use super::tree::{Engine, Schema, Type};
 use super::{Read, refuse, unmodelled};
 
@@ -14,7 +14,8 @@ pub(super) fn is_serial(data_type: &ast::DataType) -> bool {
 pub(super) fn value_type(data_type: &ast::DataType, schema: &Schema) -> Read<Type> {
     let engine = schema.engine;
     if let ast::DataType::Custom(name, _) = data_type
-        && let Some(name) = name.0.last().and_then(|part| part.as_ident()).map(lowercase)
+        && let Some(name) =
+            name.0.last().and_then(|part| part.as_ident()).map(|name| stored_name(name, engine))
         && let Some((_, labels)) =
             schema.enums.iter().find(|(known, _)| known.rsplit('.').next() == Some(&name))
     {

@@ -1,6 +1,6 @@
 //! Statements that begin, shape and end transactions. They are fixed phrases, read word by word.
 
-use super::lexer::{Class, Lexeme, after, is_phrase, spelled};
+use super::lexer::{Class, Lexeme, after, is_phrase, spelled, word};
 use super::tree::{Action, Decimal, Engine, Level};
 use super::{Read, only_in, refuse, unmodelled};
 
@@ -104,9 +104,7 @@ pub(super) fn action(lexemes: &[Lexeme], engine: Engine) -> Read<Option<Action>>
         _ => leftover(rest),
     };
     let named = |phrases, action: fn(String) -> Action| match after_any(lexemes, phrases)? {
-        [name] if matches!(name.class, Class::Word | Class::Quoted(_)) => {
-            Some(action(name.text.to_lowercase()))
-        }
+        [name] => word(name).map(action),
         _ => None,
     };
     let ends = |words| {

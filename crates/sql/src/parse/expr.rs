@@ -4,6 +4,7 @@ use faultline_kernel::text::Short;
 use sqlparser::ast::{self, BinaryOperator as Binary, UnaryOperator as Unary};
 
 use super::formula::OperandShape;
+use super::identifier::in_other_case;
 use super::kind::{Context, Kind, Typed, number_kind};
 use super::lower::{Lower, line_of, lowercase};
 use super::tree::{Cause, Datum, Decimal, Engine, Expr, Op, ROW_COUNT, Refusal, Shape, Type};
@@ -263,7 +264,7 @@ impl Lower<'_> {
     ) -> Read<Typed> {
         let is_bare = qualifier.is_none();
         let alias =
-            self.scope.aliases.iter().find(|(alias, _)| is_bare && *alias == lowercase(name));
+            self.scope.aliases.iter().find(|(alias, _)| is_bare && *alias == self.stored(name));
         if let Some((_, item)) = alias.filter(|_| self.scope.allows_aggregates).cloned() {
             return self.copied(&item);
         } else if is_bare && let Some(variable) = self.declared(name)? {
@@ -280,12 +281,13 @@ impl Lower<'_> {
         let tables =
             self.scope.relations.iter().map(|relation| &self.schema.tables[relation.table]);
         let columns = tables.flat_map(|table| &table.columns[..table.shown()]);
-        let meant = typo::meant(&lowercase(name), columns.map(|column| &*column.name));
+        let (stored, columns) = (self.stored(name), columns.map(|column| &*column.name));
+        let meant = typo::meant(&stored, columns.clone());
         // Whoever writes `:amount` elsewhere means a column by `amount`.
-        let is_slip = meant.is_some() && self.names.marked.contains(&lowercase(name));
+        let is_slip = meant.is_some() && self.names.marked.contains(&stored);
         if is_bare
             && !is_slip
-            && let Ok(variable) = self.variable(&lowercase(name))
+            && let Ok(variable) = self.variable(&stored)
         {
             // As in the body of a procedure.
             self.bare_variables.push(name.span.start.column);
@@ -293,7 +295,10 @@ impl Lower<'_> {
         }
         let full =
             qualifier.map_or(String::new(), |table| format!("{}.", table.value)) + &name.value;
-        if is_bare && let Some(meant) = meant {
+        let variables = self.names.variables.iter().map(|(name, _)| name.as_str());
+        if is_bare && let Some(refusal) = in_other_case(&stored, columns.chain(variables)) {
+            return Err(refusal.at(line_of(name)));
+        } else if is_bare && let Some(meant) = meant {
             return Err(Refusal::new(
                 "There is no column `{}` here. Did you mean `{}`?",
                 "这里没有列 `{}`。是不是想写 `{}`？",

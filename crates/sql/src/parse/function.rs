@@ -155,7 +155,7 @@ impl Lower<'_> {
             ("values", [ast::Expr::Identifier(column)])
                 if self.scope.relations.iter().any(|it| it.is_hidden) =>
             {
-                let proposed = self.scope.relations.last().map(|it| ast::Ident::new(&it.name));
+                let proposed = self.scope.relations.last().map(|it| super::identifier::exactly(&it.name));
                 self.name(proposed.as_ref(), column)
             }
             _ if advisory_call(name).is_some() => refuse(

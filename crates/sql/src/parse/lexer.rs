@@ -1,7 +1,7 @@
 //! Splits text into lexemes. Comments go, except our `-- transaction:`, `-- run:` and `-- never:`.
 
 use super::tree::{Engine, Refusal};
-use super::{Read, compound, dump, refuse, unmodelled};
+use super::{Read, compound, dump, identifier, refuse, unmodelled};
 
 /// The name under which `ROW_COUNT()` is a variable.
 pub(super) const ROW_COUNT_NAME: &str = "ROW_COUNT()";
@@ -42,6 +42,8 @@ pub(super) struct Lexeme {
     pub sigil: char,
     /// Whether this belongs to an `INTO` or a `RETURNING` that stands for MySQL's `@name := …`.
     pub is_implied: bool,
+    /// The engine whose rule for names applies.
+    pub engine: Engine,
 }
 
 impl Lexeme {
@@ -70,9 +72,14 @@ pub(super) fn is_any(lexeme: &Lexeme, words: &str) -> bool {
     words.split(' ').any(|word| lexeme.is(word))
 }
 
-/// Returns a word or a quoted name in lower case.
+/// Returns a word or a quoted name as the server stores it.
 pub(super) fn word(lexeme: &Lexeme) -> Option<String> {
-    matches!(lexeme.class, Class::Word | Class::Quoted(_)).then(|| lexeme.text.to_lowercase())
+    let quote = match lexeme.class {
+        Class::Word => None,
+        Class::Quoted(quote) => Some(quote),
+        _ => return None,
+    };
+    Some(identifier::stored(&lexeme.text, quote, lexeme.engine))
 }
 
 /// Returns what follows `phrase`, if the lexemes begin with its words.
@@ -377,6 +384,7 @@ pub(super) fn lexemes(text: &str, engine: Engine) -> Read<Vec<Lexeme>> {
             is_user_variable,
             sigil,
             is_implied: false,
+            engine,
         };
         lexemes.extend(found.map(lexeme));
         if let [.., name, open, close] = &mut lexemes[..]

@@ -8,8 +8,9 @@ use faultline_kernel::text::Short;
 use sqlparser::ast;
 
 use super::formula::Operand;
+use super::identifier::{in_other_case, stored_name};
 use super::kind::{Kind, Typed, number_kind};
-use super::lexer::{Class, Lexeme, after, spelled};
+use super::lexer::{Class, Lexeme, after, spelled, word};
 use super::stores::{ColumnLine, StandIn};
 use super::tree::{Action, Cause, Command, Datum, Engine, Expr, Refusal, Schema, Timing};
 use super::write::with_index_parts;
@@ -121,6 +122,7 @@ pub(super) fn line_of(name: &ast::Ident) -> u32 {
     name.span.start.line as u32
 }
 
+/// Spells a keyword, or the name of something built in.
 pub(super) fn lowercase(name: &ast::Ident) -> String {
     name.value.to_lowercase()
 }
@@ -159,11 +161,13 @@ pub(super) fn no_table(name: &str) -> Refusal {
 
 pub(super) fn table_named(schema: &Schema, name: &ast::ObjectName) -> Read<usize> {
     let parts: Vec<&ast::Ident> = name.0.iter().filter_map(|part| part.as_ident()).collect();
-    let whole = parts.iter().map(|part| lowercase(part)).collect::<Vec<_>>().join(".");
+    let whole =
+        parts.iter().map(|part| stored_name(part, schema.engine)).collect::<Vec<_>>().join(".");
     let whole = whole.trim_start_matches("public.");
     let known = || schema.tables.iter().map(|table| table.name.as_str());
     find_table(&mut known(), whole).ok_or_else(|| {
         let refusal = match typo::meant(whole, known()) {
+            _ if let Some(refusal) = in_other_case(whole, known()) => refusal,
             Some(meant) => Refusal::new(
                 "There is no table `{}`. Did you mean `{}`? If not, add its CREATE TABLE.",
                 "没有名为 `{}` 的表。是不是想写 `{}`？如果不是，请加上它的 CREATE TABLE。",
@@ -178,9 +182,12 @@ pub(super) fn table_named(schema: &Schema, name: &ast::ObjectName) -> Read<usize
 pub(super) fn column_named(schema: &Schema, table: usize, name: &ast::Ident) -> Read<usize> {
     let table = &schema.tables[table];
     let columns = &table.columns[..table.shown()];
-    columns.iter().position(|column| column.name == lowercase(name)).ok_or_else(|| {
+    let stored = stored_name(name, schema.engine);
+    columns.iter().position(|column| column.name == stored).ok_or_else(|| {
         let known: Vec<&str> = columns.iter().map(|column| column.name.as_str()).collect();
-        no_column(&table.name, &name.value, &known).at(line_of(name))
+        in_other_case(&stored, known.iter().copied())
+            .unwrap_or_else(|| no_column(&table.name, &name.value, &known))
+            .at(line_of(name))
     })
 }
 
@@ -213,7 +220,7 @@ pub(super) fn command(
         let is_variable =
             lexeme.class == Class::Variable || lower.bare_variables.contains(&(nth as u64 + 1));
         let is_named =
-            |name: &String| is_variable && name.to_lowercase() == lexeme.text.to_lowercase();
+            |name: &String| is_variable && name == word(lexeme).as_ref().unwrap_or(&lexeme.text);
         let Some((piece, slot)) = text.last_mut() else { break };
         if lexeme.follows_space && nth > 0 {
             piece.push(' ');
@@ -270,6 +277,10 @@ impl<'a> Lower<'a> {
 
     pub(super) fn is_mysql(&self) -> bool {
         self.schema.engine == Engine::MySql
+    }
+
+    pub(super) fn stored(&self, name: &ast::Ident) -> String {
+        stored_name(name, self.schema.engine)
     }
 
     pub(super) fn only_in(&self, owner: Engine, sql: &str) -> Read<()> {
@@ -403,7 +414,7 @@ impl<'a> Lower<'a> {
         if is_text || self.names.clash == Clash::Column {
             return Ok(None);
         }
-        let Ok(variable) = self.variable(&lowercase(name)) else { return Ok(None) };
+        let Ok(variable) = self.variable(&self.stored(name)) else { return Ok(None) };
         if self.names.clash == Clash::Error && self.column(None, name)?.is_some() {
             return Err(Refusal::new(
                 "`{}` is both a variable and a column, so PostgreSQL fails here with 42702. Rename the variable.",
@@ -448,7 +459,7 @@ impl<'a> Lower<'a> {
         qualifier: Option<&ast::Ident>,
         name: &ast::Ident,
     ) -> Read<Option<Typed>> {
-        let (qualifier, mut back) = (qualifier.map(lowercase), 0);
+        let (qualifier, mut back) = (qualifier.map(|name| self.stored(name)), 0);
         for depth in (0..=self.outer.len()).rev() {
             let scope = self.outer.get(depth).unwrap_or(&self.scope);
             back += if depth < self.outer.len() { scope.width } else { 0 };

@@ -24,6 +24,7 @@ mod findings;
 mod formula;
 mod function;
 mod guarded;
+mod identifier;
 mod interval;
 mod kind;
 mod lexer;
@@ -44,8 +45,8 @@ mod write;
 
 use faultline_kernel::text::Short;
 use tree::{
-    Action, Cause, Datum, Engine, MAX_CALLS, MAX_SQL_BYTES, Never, Recipe, Refusal, Schema, Shared,
-    Sql,
+    Action, Cause, Datum, Engine, Kept, MAX_CALLS, MAX_SQL_BYTES, Never, Recipe, Refusal, Schema,
+    Shared, Sql,
 };
 
 use super::tree;
@@ -363,7 +364,8 @@ fn never(schema: &Schema, names: &Names, part: &Part) -> Read<Never> {
     if let [statement] = lexer::statements(part.body)[..]
         && !part.head.text.is_empty()
     {
-        let (command, _) = lower::command(schema, names, statement, None)?;
+        let (mut command, _) = lower::command(schema, names, statement, None)?;
+        command.kept = Kept::Nothing;
         if matches!(&command.action, Action::Select(query) if query.lock.is_none()) {
             return Ok(Never {
                 name: part.head.text.clone(),

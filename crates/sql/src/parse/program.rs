@@ -8,8 +8,8 @@ use super::lexer::{self, Class, Lexeme, ROW_COUNT_NAME, after, is_any, spelled};
 use super::lower::{self, Lower};
 use super::routine::Routines;
 use super::tree::{
-    Action, Datum, Decimal, Engine, Expr, MAX_NESTING, Program, ROW_COUNT, Refusal, Schema, Select,
-    Step,
+    Action, Datum, Decimal, Engine, Expr, Kept, MAX_NESTING, Program, ROW_COUNT, Refusal, Schema,
+    Select, Step,
 };
 use super::{Read, only_in, refuse, routine, tokens, unmodelled};
 
@@ -410,7 +410,9 @@ fn send(
         if command.sets_user_variables {
             command.action.keep_places();
         }
-        command.keeps_last_row = targets.iter().any(|target| target.is_implied);
+        if targets.iter().any(|target| target.is_implied) {
+            command.kept = Kept::Last;
+        }
         if !targets.is_empty() && targets.len() != kinds.len() {
             return Err(lower::uneven_into(targets.len(), kinds.len()));
         }

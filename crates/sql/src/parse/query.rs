@@ -223,7 +223,7 @@ impl Lower<'_> {
             Some(ast::TableAlias { explicit: _, name, columns, at: None })
                 if columns.is_empty() =>
             {
-                Some(lowercase(name))
+                Some(self.stored(name))
             }
             Some(_) => return unmodelled(factor),
             None => None,
@@ -277,14 +277,14 @@ impl Lower<'_> {
                     continue;
                 }
                 ExprWithAlias { expr, alias } => {
-                    items.push((Some(lowercase(alias)), self.expr(expr)?));
+                    items.push((Some(self.stored(alias)), self.expr(expr)?));
                     continue;
                 }
                 Wildcard(options) => (None, options),
                 QualifiedWildcard(
                     ast::SelectItemQualifiedWildcardKind::ObjectName(name),
                     options,
-                ) => (Some(lowercase(simple(name)?)), options),
+                ) => (Some(self.stored(simple(name)?)), options),
                 _ => return unmodelled(item),
             };
             let before = items.len();
@@ -323,7 +323,7 @@ impl Lower<'_> {
             ast::Expr::Identifier(name)
                 if self.scope.allows_aggregates || self.column(None, name)?.is_none() =>
             {
-                items.iter().find(|(alias, _)| *alias == Some(lowercase(name)))
+                items.iter().find(|(alias, _)| *alias == Some(self.stored(name)))
             }
             _ => None,
         };
@@ -377,7 +377,7 @@ impl Lower<'_> {
         let Some(lock @ ast::LockClause { lock_type, of, nonblock }) = locks.last() else {
             return Ok((None, Busy::Wait));
         };
-        let of = of.as_ref().map(simple).transpose()?.map(lowercase);
+        let of = of.as_ref().map(simple).transpose()?.map(|name| self.stored(name));
         let is_weaker = of.as_deref() == Some(WEAKER);
         let is_known =
             of.is_none_or(|of| is_weaker || self.scope.relations.iter().any(|it| it.name == of));

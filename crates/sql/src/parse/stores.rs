@@ -8,7 +8,7 @@ use super::ddl::{group, is_harmless, items, outside, written};
 use super::formula::{Operand, OperandShape, TermFinder, object_keys};
 use super::kind::{Kind, Typed};
 use super::lexer::{Class, Lexeme, after, blank, is_any, spelled, statements, word};
-use super::lower::{Lower, find_table, lowercase};
+use super::lower::{Lower, find_table};
 use super::tree::{Cause, Datum, Expr, Formula, Op, Recipe, Refusal, Schema, Shared};
 use super::uncomputed::{self, SetupNames, TypeFamily};
 use super::{Read, tokens};
@@ -210,7 +210,7 @@ impl Lower<'_> {
         inputs: &mut Vec<Typed>,
     ) -> Option<Vec<Option<String>>> {
         let [written] = uncomputed::name_parts(operand) else { return None };
-        let (name, mut fields, mut slots) = (lowercase(written), Vec::new(), Vec::new());
+        let (name, mut fields, mut slots) = (self.stored(written), Vec::new(), Vec::new());
         if self.is_mysql() {
             return None;
         }

@@ -4,6 +4,7 @@ use sqlparser::ast;
 
 use super::clauses::Clauses;
 use super::ddl::{group, index_filter, items};
+use super::identifier::exactly;
 use super::kind::Kind;
 use super::lexer::{Class, Lexeme, after, blank, is_any, word};
 use super::lower::{Lower, column_named, defined_twice, lowercase, simple, table_named};
@@ -118,13 +119,13 @@ impl Lower<'_> {
         };
         self.check_missing(table, &places, &source)?;
 
-        self.enter(table, table_alias.as_ref().map(|it| lowercase(&it.alias)), false)?;
+        self.enter(table, table_alias.as_ref().map(|it| self.stored(&it.alias)), false)?;
         let (returning, kinds) = self.returning(returning.as_deref())?;
         let proposed = match insert_alias {
             None => "excluded".to_owned(),
             Some(ast::InsertAliases { row_alias, col_aliases }) => {
                 forbid(&[(col_aliases.as_ref().is_some_and(|it| !it.is_empty()), "AS new (…)")])?;
-                lowercase(simple(row_alias)?)
+                self.stored(simple(row_alias)?)
             }
         };
         self.enter(table, Some(proposed), self.is_mysql())?;
@@ -255,7 +256,7 @@ impl Lower<'_> {
                 self.arbiter(table, columns, predicate.as_ref())?
             }
             Some(ast::ConflictTarget::OnConstraint(name)) => {
-                let name = lowercase(simple(name)?);
+                let name = self.stored(simple(name)?);
                 let mut indexes = self.schema.tables[table].indexes.iter();
                 indexes.position(|index| index.is_unique && index.is_plain() && index.name == name)
             }
@@ -293,7 +294,7 @@ impl Lower<'_> {
             named.push(match name.value.strip_suffix(')').and_then(|it| it.split_once('(')) {
                 Some((case, column)) => {
                     let case = if case == "lower" { Op::Lower } else { Op::Upper };
-                    (column_named(self.schema, table, &ast::Ident::new(column))?, Some(case))
+                    (column_named(self.schema, table, &exactly(column))?, Some(case))
                 }
                 None => (column_named(self.schema, table, name)?, None),
             });
@@ -321,7 +322,7 @@ impl Lower<'_> {
                 return unmodelled(assignment);
             };
             let is_own = |it: &ast::ObjectNamePart| {
-                it.as_ident().is_some_and(|it| lowercase(it) == self.scope.relations[0].name)
+                it.as_ident().is_some_and(|it| self.stored(it) == self.scope.relations[0].name)
             };
             let name = match &name.0[..] {
                 [qualifier, ast::ObjectNamePart::Identifier(name)] if is_own(qualifier) => {

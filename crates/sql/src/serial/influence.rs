@@ -5,7 +5,7 @@
 
 use super::Agreement;
 use super::renumber::RunResult;
-use super::replay::replay;
+use super::replay::{SerialResult, replay};
 use crate::server::Draw;
 use crate::tree::{Likeness, Place};
 
@@ -16,11 +16,11 @@ const SPACING: i128 = 30;
 type Influence = (usize, Place, Likeness);
 
 impl RunResult<'_> {
-    /// Checks whether the same values depend on each id when `order` runs with the `planned` ids and with the `rising`
+    /// Checks whether the same values depend on each id when an order runs with the `planned` ids and with the `rising`
     /// ids.
     pub(super) fn same_influence(
         &self,
-        order: &[usize],
+        serial: &SerialResult,
         planned: &[Draw],
         rising: &[Draw],
     ) -> Option<Agreement> {
@@ -28,7 +28,8 @@ impl RunResult<'_> {
         if planned == rising {
             return Some(Agreement::Same);
         }
-        let (ours, theirs) = (self.influences(order, &planned)?, self.influences(order, &rising)?);
+        let (ours, theirs) =
+            (self.influences(serial, &planned)?, self.influences(serial, &rising)?);
         let agreement = |influence: &Influence| {
             let count = |all: &[Influence]| all.iter().filter(|other| *other == influence).count();
             match *influence {
@@ -52,9 +53,14 @@ impl RunResult<'_> {
     }
 
     /// Raises each id by one, and lists the values that change. `None` if the order fails with such ids.
-    fn influences(&self, order: &[usize], draws: &[Draw]) -> Option<Vec<Influence>> {
+    fn influences(&self, serial: &SerialResult, draws: &[Draw]) -> Option<Vec<Influence>> {
         let rows_with = |draws: &[Draw]| {
-            let end = replay(self.recipe, self.start.with_ids(draws), order)?;
+            let end = replay(
+                self.recipe,
+                self.start.with_ids(draws),
+                &serial.order,
+                &mut serial.picks.clone(),
+            )?;
             (end.writers() == self.end.writers()).then(|| end.committed_rows())
         };
         let (rows, mut all) = (rows_with(draws)?, Vec::new());

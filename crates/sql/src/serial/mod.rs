@@ -4,7 +4,8 @@
 //! call that loses a race and writes nothing does no harm. Each call counts whole, however many transactions it has.
 //! The exception is a call that the server has aborted: it counts as far as it has committed.
 //!
-//! `replay` runs the orders. `pattern` and `pairing` compare rows up to their generated ids. `renumber` and `influence`
+//! `replay` runs the orders, with each choice of rows that SQL leaves open.
+//! `pattern` and `pairing` compare rows up to their generated ids. `renumber` and `influence`
 //! compare the values that are computed from these ids. The server's `writers` and `skips` note what a run did.
 
 mod influence;
@@ -72,7 +73,7 @@ impl SerialOrders {
         SerialOrders {
             formulas: recipe.formulas(),
             recipe,
-            start: start.picking(0),
+            start,
             results: OnceLock::new(),
             doubts: OnceLock::new(),
             latest: Mutex::default(),
@@ -170,17 +171,22 @@ impl SerialOrders {
         }
         let (recipe, rows) = (&*self.recipe, &end.committed_rows());
         let run = RunResult { recipe, comparer: self.comparer(), start: &self.start, end, rows };
-        let mut best = run.agreement(self.results()?);
-        // Where the row that the run has picked is not on offer, an order may take any other.
-        let picks =
-            if end.has_picked() { rows.len().max(self.start.committed_rows().len()) } else { 1 };
-        for nth in 0..picks {
-            if best != Agreement::Same
-                && let Some(start) = &self.start.skipping_like(end).map(|start| start.picking(nth))
-            {
-                best = best
-                    .max(RunResult { start, ..run }.agreement(&SerialResult::all(recipe, start)?));
+        let alike = self.start.skipping_like(end);
+        let like_the_run = || match &alike {
+            Some(start) => {
+                Some(RunResult { start, ..run }.agreement(&SerialResult::all(recipe, start)?))
             }
+            None => Some(Agreement::Different),
+        };
+        let with_any_picks = || Some(run.agreement(self.results()?));
+        let mut comparisons: [&dyn Fn() -> Option<Agreement>; 2] = [&with_any_picks, &like_the_run];
+        // The run's own picks are likely to give its result, which spares the comparison with all others.
+        if end.has_picked() {
+            comparisons.reverse();
+        }
+        let mut best = comparisons[0]()?;
+        if best != Agreement::Same {
+            best = best.max(comparisons[1]()?);
         }
         *latest() = Some((end.clone(), best));
         Some(best)

@@ -87,7 +87,7 @@ impl RunResult<'_> {
         if agreement == Agreement::Different || result.writers != serial.writers {
             return Some(Agreement::Different);
         }
-        Some(agreement.min(self.same_influence(&serial.order, planned, rising)?))
+        Some(agreement.min(self.same_influence(serial, planned, rising)?))
     }
 
     /// Tries each way to give ids to the draws that come after the `planned` ones.

@@ -5,9 +5,9 @@ use std::ops::Range;
 
 use super::answer::Fault;
 use super::arithmetic::{calculated, fitted, too_large};
+use super::choice::Sorted;
 use super::clock;
 use super::like::is_like;
-use super::random::Sorted;
 use super::rows::Row;
 use super::run::{Attempt, Stop, fail};
 use super::unknown::Unknown;

@@ -6,6 +6,7 @@
 mod advisory;
 mod answer;
 mod arithmetic;
+mod choice;
 mod clock;
 mod evaluate;
 mod ids;
@@ -16,7 +17,6 @@ mod modify;
 mod plan;
 mod postgres;
 mod race;
-mod random;
 mod rows;
 mod rules;
 mod run;
@@ -33,6 +33,7 @@ use std::hash::{Hash, Hasher};
 
 pub(crate) use answer::Fault;
 pub use answer::{Answer, Failure};
+pub use choice::Candidate;
 pub(crate) use ids::Draw;
 pub use ids::UnobservedIds;
 use litemap::LiteMap;
@@ -96,10 +97,8 @@ pub struct Server {
     counts_matched: Unhashed<bool>,
     writers: writers::Writers,
     skips: skips::Skips,
-    /// The rows that `SKIP LOCKED` passes over though they are free.
+    /// In a serial order, the rows that `SKIP LOCKED` passes over though they are free, and those to pick.
     forced_skips: Unhashed<skips::Skips>,
-    /// In a serial order, the row that `ORDER BY random()` takes unless `forced_skips` name one.
-    default_pick: Unhashed<Option<usize>>,
     /// `None` except in a serial order.
     id_plan: Unhashed<Option<Box<ids::IdPlan>>>,
     rows: Rows,
@@ -126,7 +125,7 @@ impl Recipe {
             }
             let alone =
                 Recipe { programs: programs.next().into_iter().cloned().collect(), ..self.clone() };
-            match alone.run_alone(0, &mut server, OBSERVER)? {
+            match alone.run_alone(0, &mut server, OBSERVER, &mut |_, _| 0)? {
                 Ending::Committed => {}
                 Ending::RolledBack => {
                     let raise =
@@ -167,7 +166,6 @@ impl Server {
             writers: writers::Writers::default(),
             skips: skips::Skips::default(),
             forced_skips: Unhashed::default(),
-            default_pick: Unhashed(None),
             id_plan: Unhashed(None),
             rows,
             counters: LiteMap::new(),
@@ -318,19 +316,25 @@ impl Server {
         self.place(session).is_some_and(|place| self.open[place].is_explicit)
     }
 
-    /// Runs a `never` query on the committed rows.
+    /// Runs a `never` query on the committed rows. Where their order is open, it takes one in which it finds something.
     pub fn finds(&self, never: &Never) -> Result<Vec<Vec<Datum>>, Refusal> {
-        Server::new(&self.schema, self.rows.clone()).ask(&Sql::new(&never.query, &[]))
+        let mut server = Server::new(&self.schema, self.rows.clone());
+        let sql = Sql::new(&never.query, &[]);
+        let (answer, mut found) = (server.execute(OBSERVER, &sql), Ok(Vec::new()));
+        for (_, answer) in server.outcomes(answer) {
+            match rows_in(answer, &sql) {
+                Ok(rows) if rows.is_empty() => {}
+                Ok(rows) => return Ok(rows),
+                refused => found = refused,
+            }
+        }
+        found
     }
 
-    /// Runs a statement that must succeed while nobody else is connected.
+    /// Runs a statement that must succeed while nobody else is connected. It takes rows in the order of their keys.
     fn ask(&mut self, sql: &Sql) -> Result<Vec<Vec<Datum>>, Refusal> {
-        match self.execute(OBSERVER, sql) {
-            Some(Answer::Rows(rows)) => Ok(rows),
-            Some(Answer::Refused(refusal)) => Err(refusal),
-            Some(Answer::Failed(failure)) => Err(failing(&failure.to_string()).at(sql.line())),
-            Some(Answer::Done(..) | Answer::Fires(_)) | None => Ok(Vec::new()),
-        }
+        let answer = self.execute(OBSERVER, sql);
+        rows_in(self.decide(answer, &mut |_, _| 0), sql)
     }
 
     fn place(&self, session: Session) -> Option<usize> {
@@ -373,6 +377,15 @@ impl Server {
         if own.level == Level::ReadCommitted && (is_postgres || own.suspended.0.is_empty()) {
             own.drop_snapshot();
         }
+    }
+}
+
+fn rows_in(answer: Option<Answer>, sql: &Sql) -> Result<Vec<Vec<Datum>>, Refusal> {
+    match answer {
+        Some(Answer::Rows(rows)) => Ok(rows),
+        Some(Answer::Refused(refusal)) => Err(refusal),
+        Some(Answer::Failed(failure)) => Err(failing(&failure.to_string()).at(sql.line())),
+        Some(Answer::Done(..) | Answer::Fires(_)) | None => Ok(Vec::new()),
     }
 }
 

@@ -5,9 +5,10 @@ use super::answer::{Answer, Fault};
 use super::evaluate::check_case;
 use super::rows::{Row, overlaid};
 use super::run::{Attempt, Run, Stop, fail};
-use super::select::{Purpose, Scan};
+use super::select::{Purpose, Scan, seen_columns};
 use crate::tree::{
-    Assignments, Change, Collation, Conflict, Datum, Event, Expr, Insert, MAX_ROWS, Refusal, Source,
+    Assignments, Change, Collation, Conflict, Datum, Event, Expr, Insert, Kept, MAX_ROWS, Refusal,
+    Source,
 };
 
 impl Run<'_> {
@@ -26,7 +27,7 @@ impl Run<'_> {
         };
         let ignores = !self.is_postgres() && conflict.as_ref().is_some_and(|it| it.set.is_empty());
         let (mut rows, mut done, mut first_id) = (Vec::new(), Vec::new(), None);
-        for values in self.given(&insert.source)? {
+        for values in self.given(insert)? {
             let mut row = vec![None; self.schema.tables[table].columns.len()];
             for (&column, value) in insert.columns.iter().zip(values) {
                 row[column] = value;
@@ -92,11 +93,20 @@ impl Run<'_> {
     }
 
     /// Computes the rows to insert; `None` stands for `DEFAULT`.
-    fn given(&mut self, source: &Source) -> Attempt<Vec<Vec<Option<Datum>>>> {
+    fn given(&mut self, insert: &Insert) -> Attempt<Vec<Vec<Option<Datum>>>> {
         let mut given = Vec::new();
-        match source {
+        match &insert.source {
             Source::Select(query) => {
-                for row in self.select(query, &[], None)? {
+                let kept = match self.sql.command.kept {
+                    Kept::Nothing => Kept::All,
+                    returned => returned,
+                };
+                let mut rows = self.select(query, &[], None, kept)?;
+                if insert.conflict.is_some() && self.collide(insert, &rows) {
+                    // Their order decides which of them stays.
+                    rows = self.select(query, &[], None, Kept::Sequence)?;
+                }
+                for row in rows {
                     given.push(row.iter().cloned().map(Some).collect());
                 }
             }
@@ -112,6 +122,26 @@ impl Run<'_> {
         Ok(given)
     }
 
+    /// Tells whether two rows of an insert have the same values for a unique key.
+    fn collide(&self, insert: &Insert, rows: &[Row]) -> bool {
+        let table = &self.schema.tables[insert.table];
+        (0..table.indexes.len()).filter(|&index| table.indexes[index].is_unique).any(|index| {
+            let mut keys = Vec::new();
+            rows.iter().any(|values| {
+                let mut row = vec![Datum::Null; table.columns.len()];
+                insert
+                    .columns
+                    .iter()
+                    .zip(values.iter())
+                    .for_each(|(&to, value)| row[to] = value.clone());
+                let key = self.schema.indexed(insert.table, index, &row);
+                let is_taken = keys.contains(&key) && !key.contains(&Datum::Null);
+                keys.push(key);
+                is_taken
+            })
+        })
+    }
+
     pub(super) fn change(&mut self, change: &Change) -> Attempt<Answer> {
         let Change { table, limit, .. } = *change;
         self.refuse_late_subquery(table, &change.filter, Purpose::Write(&change.set))?;
@@ -123,8 +153,10 @@ impl Run<'_> {
             (Purpose::Write(early.as_ref().unwrap_or(&change.set)), early.clone());
         let order = &self.bind_order(&change.order, &[])?;
         let (mut done, mut matched) = (Vec::new(), Vec::new());
-        let scan = Scan { table, filter, order, limit, purpose };
-        self.scan(&scan, &mut |run, old| {
+        let (kept, width) = (self.sql.command.kept, self.schema.tables[table].columns.len());
+        let seen = &seen_columns(&change.returning, width, kept);
+        let scan = Scan { table, filter, order, limit, purpose, seen };
+        let ranks = self.scan(&scan, &mut |run, old| {
             let set = match &mut set {
                 Some(bound) => bound,
                 unbound => unbound.insert(run.bind_set(&change.set)?),
@@ -140,7 +172,9 @@ impl Run<'_> {
             Ok(())
         })?;
         self.finish_rows(table)?;
-        self.report(&change.returning, &done, if self.is_postgres() { &done } else { &matched })
+        let mut shown = if self.is_postgres() { done.clone() } else { matched };
+        self.arrange(&mut shown, &ranks, kept, scan.taking(false))?;
+        self.report(&change.returning, &done, &shown)
     }
 
     /// Answers with the number of rows that are `done`, or with what `returning` makes of those that are `shown`.

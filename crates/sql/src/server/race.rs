@@ -5,6 +5,7 @@
 
 use faultline_kernel::Rare;
 
+use super::choice::Candidate;
 use super::rows::Spot;
 use super::{Answer, OBSERVER, Server};
 use crate::tree::{Action, Advisory, Expr, Recipe, Sql};
@@ -17,6 +18,8 @@ pub struct Executed {
     pub step: usize,
     pub sql: Sql,
     pub answer: Answer,
+    /// The rows that it took where their order was open.
+    pub picked: Vec<Candidate>,
 }
 
 /// A commit, with the rows before and after it.
@@ -126,7 +129,7 @@ fn classified<'a>(
     if !is_query && !read.sql.writes() {
         return None;
     }
-    let (before, after) = (rival.before.alone(&read.sql)?.0, rival.after.alone(&read.sql)?.0);
+    let (before, after) = (rival.before.alone(read)?.0, rival.after.alone(read)?.0);
     if before == after {
         return None;
     }
@@ -134,7 +137,7 @@ fn classified<'a>(
     let has_matched = |write: &&Executed| {
         write.has_written()
             || write.sql.writes()
-                && rival.after.alone(&write.sql).is_some_and(|(answer, _)| has_rows(&answer))
+                && rival.after.alone(write).is_some_and(|(answer, _)| has_rows(&answer))
     };
     let mut writes = own.iter().copied().filter(has_matched);
     if read.answer == after && matches!(after, Answer::Done(_, Some(0))) {
@@ -149,7 +152,7 @@ fn classified<'a>(
     }
     let theirs = rival.before.changed_in(&rival.after);
     let is_on_shared_row = |write: &&Executed| {
-        let ours = rival.before.alone(&write.sql).map(|(_, end)| rival.before.changed_in(&end));
+        let ours = rival.before.alone(write).map(|(_, end)| rival.before.changed_in(&end));
         ours.is_some_and(|ours| ours.iter().any(|spot| theirs.contains(spot)))
     };
     let mut later = writes.clone().filter(|write| write.step >= read.step);
@@ -172,13 +175,15 @@ fn has_rows(answer: &Answer) -> bool {
 }
 
 impl Server {
-    /// Runs a statement by itself on the committed rows, counting the rows that it matches.
+    /// Runs a statement by itself on the committed rows, counting the rows that it matches, and picking the same if it can.
     /// Returns its answer, and the server after it.
-    fn alone(&self, sql: &Sql) -> Option<(Answer, Server)> {
+    fn alone(&self, Executed { sql, picked, .. }: &Executed) -> Option<(Answer, Server)> {
         let mut server = self.durable();
         server.counts_matched.0 = true;
         let sql = Sql { returned: Rare(None), ..sql.clone() };
-        Some((server.execute(OBSERVER, &sql)?, server))
+        let answer = server.execute(OBSERVER, &sql);
+        let answer = server.decide(answer, &mut |now, _| now.place_among(picked).unwrap_or(0))?;
+        Some((answer, server))
     }
 
     /// Lists the committed rows that are different in `later`.

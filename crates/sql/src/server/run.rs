@@ -26,8 +26,8 @@ pub(super) enum Wanted {
     Gap(Spot),
     Advisory(String),
     Table(usize),
-    /// No lock, but the choice of one among so many rows.
-    Pick(usize),
+    /// No lock, but the choice of a row.
+    Pick,
 }
 
 pub(super) struct Wait {
@@ -104,6 +104,8 @@ pub(super) struct Run<'a> {
     /// The number of journaled parts that this attempt has passed.
     parts: usize,
     work: usize,
+    /// The number of ways in which this attempt could have picked its rows.
+    pub outcomes: usize,
     /// The number of rows that this attempt has updated to the values that they had.
     pub unchanged: usize,
     /// The parents' columns and values that PostgreSQL looks for when the statement has written all rows.
@@ -127,6 +129,7 @@ impl<'a> Run<'a> {
             place,
             parts: 0,
             work: 0,
+            outcomes: 1,
             unchanged: 0,
             parents: Vec::new(),
             queued: Vec::new(),

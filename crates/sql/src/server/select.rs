@@ -1,10 +1,11 @@
 //! Queries: subqueries, joins, groups, order and limit. Each engine has its own scan.
 
 use super::answer::Fault;
+use super::choice::{Ranks, Taking};
 use super::evaluate::replaced;
 use super::rows::{Row, overlaid};
 use super::run::{Attempt, Run, fail};
-use crate::tree::{Datum, Expr, Join, Op, Order, Select, Shape};
+use crate::tree::{Datum, Expr, Join, Kept, Op, Order, Select, Shape};
 
 /// The reason for a scan, which decides its locks.
 #[derive(Clone, Copy)]
@@ -21,6 +22,25 @@ pub(super) struct Scan<'a> {
     pub order: &'a [Order],
     pub limit: Option<usize>,
     pub purpose: Purpose<'a>,
+    /// The columns that reach the result.
+    pub seen: &'a [usize],
+}
+
+impl<'s> Scan<'s> {
+    pub(super) fn taking(&self, locks: bool) -> Taking<'s> {
+        let Scan { table, order, limit, seen, .. } = *self;
+        Taking { table: Some(table), order, limit, seen: (!locks).then_some(seen), skips: None }
+    }
+}
+
+/// Lists the columns that can show in what is `kept` of some items, out of so many. A subquery may read any.
+pub(super) fn seen_columns(items: &[Expr], width: usize, kept: Kept) -> Vec<usize> {
+    let is_seen = |column: &usize| {
+        let mut shows =
+            |part: &Expr| matches!(part, Expr::Query(..)) || *part == Expr::Column(*column);
+        kept != Kept::Nothing && items.iter().any(|item| item.any(&mut shows))
+    };
+    (0..width).filter(is_seen).collect()
 }
 
 /// The receiver of a scan's rows. It gets each before the next is locked.
@@ -45,12 +65,12 @@ pub(super) fn join_filter(on: &Expr, left: &[Datum]) -> Expr {
 }
 
 impl<'a> Run<'a> {
-    pub(super) fn scan(&mut self, scan: &Scan, visit: Visit<'_, 'a>) -> Attempt<()> {
+    pub(super) fn scan(&mut self, scan: &Scan, visit: Visit<'_, 'a>) -> Attempt<Ranks> {
         self.spend(1)?;
         self.check_range(scan.table, scan.filter)?;
         self.check_text_order(scan)?;
         match scan.limit {
-            Some(0) => Ok(()),
+            Some(0) => Ok(Ranks::new()),
             _ if self.is_postgres() => self.scan_postgres(scan, visit),
             _ => self.scan_innodb(scan, visit),
         }
@@ -108,7 +128,10 @@ impl<'a> Run<'a> {
             }
             Expr::Query(shape, query) if row.is_some() || !query.is_correlated => {
                 let outer = [outer, row.unwrap_or_default()].concat();
-                let rows = self.select(query, &outer, (*shape == Shape::Exists).then_some(1))?;
+                let rows = match shape {
+                    Shape::Exists => self.select(query, &outer, Some(1), Kept::Nothing)?,
+                    Shape::List | Shape::Scalar => self.select(query, &outer, None, Kept::All)?,
+                };
                 match shape {
                     Shape::Exists => Expr::Value(Datum::Bool(!rows.is_empty())),
                     Shape::List => {
@@ -178,6 +201,7 @@ impl<'a> Run<'a> {
         query: &Select,
         outer: &[Datum],
         most: Option<usize>,
+        kept: Kept,
     ) -> Attempt<Vec<Row>> {
         if let Some(table) = query.from {
             self.refuse_late_subquery(table, &query.filter, Purpose::Read(query))?;
@@ -201,36 +225,35 @@ impl<'a> Run<'a> {
             && late_filter == Expr::TRUE
             && having == Expr::TRUE;
 
+        let mut width = query.from.map_or(0, |table| self.schema.tables[table].columns.len());
         let mut rows = match query.from {
             Some(table) => {
-                let (order, limit) =
-                    if is_direct { (order.as_slice(), limit) } else { (&[][..], None) };
-                self.collect(&Scan {
-                    table,
-                    filter: &filter,
-                    order,
-                    limit,
-                    purpose: Purpose::Read(query),
-                })?
+                let (order, limit, kept) = if is_direct {
+                    (&order[..], limit, kept)
+                } else {
+                    (&[][..], None, Kept::Nothing)
+                };
+                let (purpose, seen) =
+                    (Purpose::Read(query), &seen_columns(&query.items, width, kept));
+                self.collect(&Scan { table, filter: &filter, order, limit, purpose, seen }, kept)?
             }
             None => self.matching(vec![Row::default()], &filter)?,
         };
-        let mut width = query.from.map_or(0, |table| self.schema.tables[table].columns.len());
         for join in &query.joins {
             rows = self.join(query, join, &rows, outer)?;
             width += self.schema.tables[join.table].columns.len();
         }
-        let mut kept = Vec::new();
+        let mut passed = Vec::new();
         for row in rows {
             if self.evaluate(&late_filter, outer, &row, &[])?.truth() == Some(true) {
-                kept.push(row);
+                passed.push(row);
             }
         }
 
         let (nulls, late_order) =
             (vec![Datum::Null; width], if is_direct { &[][..] } else { &order });
         let mut result: Vec<(Vec<Datum>, Row)> = Vec::new();
-        let groups = self.grouped(query, kept, outer)?;
+        let groups = self.grouped(query, passed, outer)?;
         if !groups.is_empty() {
             items = self.bind_all(&items, outer)?;
         }
@@ -248,21 +271,31 @@ impl<'a> Run<'a> {
                 result.push((self.schema.sort_keys(late_order, first, &group)?, row));
             }
         }
-        let (mut sorted, mut result) = (self.schema.sorted(result, late_order)?, Vec::new());
-        while Some(result.len()) != limit
-            && let Some(row) = self.take_next(&mut sorted, late_order, None)?
-        {
-            result.push(row);
+        if is_direct {
+            return Ok(result
+                .into_iter()
+                .map(|(_, row)| row)
+                .take(limit.unwrap_or(usize::MAX))
+                .collect());
         }
+        let seen = Vec::from_iter(0..if kept == Kept::Nothing { 0 } else { items.len() });
+        let taking = Taking { order: &order, limit, seen: Some(&seen), ..Taking::default() };
+        let (sorted, mut result) = (self.schema.sorted(result, &order)?, Vec::new());
+        let ranks = self.take_rows(sorted, taking, &mut |_, row| {
+            result.push(row);
+            Ok(true)
+        })?;
+        self.arrange(&mut result, &ranks, kept, taking)?;
         Ok(result)
     }
 
-    fn collect(&mut self, scan: &Scan) -> Attempt<Vec<Row>> {
+    fn collect(&mut self, scan: &Scan, kept: Kept) -> Attempt<Vec<Row>> {
         let mut rows = Vec::new();
-        self.scan(scan, &mut |run, row| {
+        let ranks = self.scan(scan, &mut |run, row| {
             rows.push(row);
             run.spend(1)
         })?;
+        self.arrange(&mut rows, &ranks, kept, scan.taking(false))?;
         Ok(rows)
     }
 
@@ -277,8 +310,8 @@ impl<'a> Run<'a> {
         let mut joined = Vec::new();
         for left in rows {
             let (filter, purpose) = (&join_filter(&on, left), Purpose::Read(query));
-            let mut found =
-                self.collect(&Scan { table, filter, order: &[], limit: None, purpose })?;
+            let scan = Scan { table, filter, order: &[], limit: None, purpose, seen: &[] };
+            let mut found = self.collect(&scan, Kept::All)?;
             if found.is_empty() && join.is_left {
                 found.push(vec![Datum::Null; self.schema.tables[table].columns.len()].into());
             }

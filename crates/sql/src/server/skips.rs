@@ -1,5 +1,5 @@
-//! The rows that `SKIP LOCKED` has passed over, or `ORDER BY random()` has picked. That is the purpose of both clauses, so
-//! a serial order may do the same.
+//! The rows that `SKIP LOCKED` has passed over, and those that were picked where SQL leaves their order open. A serial
+//! order may do the same.
 
 use std::hash::{Hash, Hasher};
 
@@ -33,12 +33,7 @@ impl Server {
         (!other.skips.0.is_empty()).then(copy)
     }
 
-    /// Lets `ORDER BY random()` take its `nth` row, where no skip names one.
-    pub(crate) fn picking(self, nth: usize) -> Server {
-        Server { default_pick: Unhashed(Some(nth)), ..self }
-    }
-
-    /// Tells whether a committed transaction has taken a row at random.
+    /// Tells whether a committed transaction has picked a row.
     pub(crate) fn has_picked(&self) -> bool {
         self.skips.0.iter().any(|(.., spot)| spot.index == usize::MAX)
     }

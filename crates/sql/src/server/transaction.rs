@@ -4,6 +4,7 @@ use faultline_kernel::Rare;
 use litemap::LiteMap;
 
 use super::answer::{Answer, Fault};
+use super::choice::Choice;
 use super::modes::Timeouts;
 use super::postgres::{Deferred, Overtaken};
 use super::rows::{Rows, Spot};
@@ -13,7 +14,7 @@ use super::triggers::Suspended;
 use super::writers::Writers;
 use super::{Server, Unhashed};
 use crate::Session;
-use crate::tree::{Action, Engine, Level, Refusal, Sql, Strength, TableLock};
+use crate::tree::{Action, Engine, Kept, Level, Refusal, Sql, Strength, TableLock};
 
 /// The state of a session that outlasts its transactions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -93,6 +94,8 @@ pub(super) struct Running {
     pub wants: Option<String>,
     /// The table lock that the statement has queued for.
     pub wants_table: Rare<Option<TableLock>>,
+    /// The rows among which the statement waits for a pick. They follow from its journal.
+    pub choice: Unhashed<Option<Choice>>,
 }
 
 impl Running {
@@ -106,6 +109,7 @@ impl Running {
             entering: None,
             wants: None,
             wants_table: Rare(None),
+            choice: Unhashed(None),
         }
     }
 }
@@ -302,9 +306,9 @@ impl Run<'_> {
             Action::Select(select) => {
                 let has_query = select.expressions().iter().any(|it| it.has_query());
                 self.start_query(select.from.is_some() || has_query)?;
-                let rows = self.select(select, &[], None)?;
                 let command = &self.sql.command;
-                if rows.len() > 1 && command.sets_user_variables && !command.keeps_last_row {
+                let rows = self.select(select, &[], None, command.kept)?;
+                if rows.len() > 1 && command.sets_user_variables && command.kept != Kept::Last {
                     return fail(Fault::ManyRowsInto, "");
                 }
                 return Ok(Answer::Rows(rows.iter().map(|row| row.to_vec()).collect()));

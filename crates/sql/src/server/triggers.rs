@@ -9,7 +9,7 @@ use super::rows::{Row, Rows};
 use super::run::{Attempt, Memo, Run, Stop};
 use super::transaction::Running;
 use super::{Server, Session};
-use crate::tree::{Datum, Event, Level, Place, Refusal};
+use crate::tree::{Datum, Event, Level, Moment, Place, Refusal};
 
 /// A statement whose trigger is running.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -20,9 +20,9 @@ pub(super) struct Suspended {
     last_insert_id: i128,
 }
 
-/// An `AFTER` trigger that PostgreSQL runs when the statement has written all rows.
+/// A change whose `AFTER` triggers PostgreSQL runs when the statement has written all rows.
 pub(super) struct Queued {
-    /// The number of foreign keys that are checked before it.
+    /// The number of foreign keys that the statement has to check up to this row.
     parents: usize,
     event: Event,
     old: Option<Row>,
@@ -57,13 +57,13 @@ impl Run<'_> {
     }
 
     /// Finds the statement's triggers for a moment. Outside a transaction no call is there to run them.
-    fn triggers(&self, event: Event, is_before: bool) -> Option<usize> {
+    fn triggers(&self, event: Event, moment: Moment) -> Option<usize> {
         let all = if self.own().is_explicit { &self.sql.command.triggers[..] } else { &[] };
-        all.iter().position(|triggers| (triggers.event, triggers.is_before) == (event, is_before))
+        all.iter().position(|triggers| (triggers.event, triggers.moment) == (event, moment))
     }
 
     pub(super) fn fires_before(&self, event: Event) -> bool {
-        self.triggers(event, true).is_some()
+        self.triggers(event, Moment::Before).is_some()
     }
 
     fn fire(&mut self, nth: usize, old: Option<Row>, new: Option<Row>) -> Attempt<Option<Row>> {
@@ -80,7 +80,7 @@ impl Run<'_> {
         old: Option<&Row>,
         new: Option<&[Datum]>,
     ) -> Attempt<Option<Row>> {
-        let Some(nth) = self.triggers(event, true) else {
+        let Some(nth) = self.triggers(event, Moment::Before) else {
             return Ok(new.map(Row::from).or(old.cloned()));
         };
         let (schema, columns) = (self.schema, &self.schema.tables[table].columns);
@@ -115,23 +115,33 @@ impl Run<'_> {
         old: Option<&Row>,
         new: Option<&Row>,
     ) -> Attempt<()> {
-        let Some(nth) = self.triggers(event, false) else { return Ok(()) };
         let (old, new) = (old.cloned(), new.cloned());
-        if self.is_postgres() {
-            self.queued.push(Queued { parents: self.parents.len(), event, old, new });
-            return Ok(());
+        let change = Queued { parents: self.parents.len(), event, old, new };
+        if !self.is_postgres() {
+            return self.fire_after(&change, Moment::After);
+        } else if self
+            .triggers(event, Moment::BeforeKeys)
+            .or(self.triggers(event, Moment::After))
+            .is_some()
+        {
+            self.queued.push(change);
         }
-        self.fire(nth, old, new).map(drop)
+        Ok(())
     }
 
-    /// Does what PostgreSQL leaves to a statement's end: for each row its foreign keys, and then its triggers.
+    fn fire_after(&mut self, change: &Queued, moment: Moment) -> Attempt<()> {
+        let Some(nth) = self.triggers(change.event, moment) else { return Ok(()) };
+        self.fire(nth, change.old.clone(), change.new.clone()).map(drop)
+    }
+
+    /// Does what PostgreSQL leaves to a statement's end: for each row its triggers, with its foreign keys among them.
     pub(super) fn finish_rows(&mut self, table: usize) -> Attempt<()> {
         let (parents, mut checked) = (std::mem::take(&mut self.parents), 0);
-        for Queued { parents: due, event, old, new } in std::mem::take(&mut self.queued) {
-            self.check_parents(table, &parents[std::mem::replace(&mut checked, due)..due])?;
-            if let Some(nth) = self.triggers(event, false) {
-                self.fire(nth, old, new)?;
-            }
+        for change in std::mem::take(&mut self.queued) {
+            self.fire_after(&change, Moment::BeforeKeys)?;
+            self.check_parents(table, &parents[checked..change.parents])?;
+            self.fire_after(&change, Moment::After)?;
+            checked = change.parents;
         }
         self.check_parents(table, &parents[checked..])
     }

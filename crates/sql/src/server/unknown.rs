@@ -50,7 +50,8 @@ impl Run<'_> {
     /// Refuses the statement for a column that it names, and that holds one of the values.
     pub(super) fn refusal_for(&self, unknown: &Unknown) -> Refusal {
         let sql = self.sql.to_string().to_lowercase();
-        let is_named = |name: &String| name.rsplit('.').take(2).all(|part| sql.contains(part));
+        let is_named =
+            |name: &String| name.rsplit('.').take(2).all(|part| sql.contains(&part.to_lowercase()));
         let versions = [&self.server.rows, &self.own().work.writes].into_iter();
         let mut rows = versions.chain(&self.own().snapshot).flat_map(|rows| rows.iter());
         unknown.refusal(rows.find_map(|(key, row)| {

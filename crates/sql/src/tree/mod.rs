@@ -22,7 +22,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 pub(crate) use collation::Collation;
 pub use datum::{Datum, Decimal};
 pub(crate) use likeness::{Comparer, Likeness, canonical_uuid};
-pub(crate) use nested::{Enclosing, Event, Triggers};
+pub(crate) use nested::{Enclosing, Event, Moment, Triggers};
 pub use recipe::{Never, Recipe};
 pub(crate) use recipe::{Program, ROW_COUNT, Step};
 pub(crate) use refusal::Cause;
@@ -31,8 +31,8 @@ pub(crate) use schema::{Column, ForeignKey, Index, Schema, Serial, Table, Type};
 pub(crate) use stand_in::{Formula, Term};
 pub use statement::Sql;
 pub(crate) use statement::{
-    Action, Advisory, Assignments, Busy, Change, Command, Conflict, Expr, Insert, Join, Op, Order,
-    Returned, Select, Shape, Source, Strength, Width,
+    Action, Advisory, Assignments, Busy, Change, Command, Conflict, Expr, Insert, Join, Kept, Op,
+    Order, Returned, Select, Shape, Source, Strength, Width,
 };
 pub(crate) use table_lock::{TableLock, TableMode};
 pub(crate) use time::{DAY, Time, Timing, YEARS};

@@ -22,11 +22,20 @@ impl Event {
     }
 }
 
-/// The triggers that a statement fires before or after one event, as steps of its call.
+/// The time at which a trigger runs for a row.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Moment {
+    Before,
+    /// After the change, but before PostgreSQL checks the row's foreign keys.
+    BeforeKeys,
+    After,
+}
+
+/// The triggers that a statement fires at one moment of one event, as steps of its call.
 #[derive(Serialize, Deserialize)]
 pub struct Triggers {
     pub event: Event,
-    pub is_before: bool,
+    pub moment: Moment,
     /// Their names, in the order in which they run.
     pub names: String,
     /// Their first step.

@@ -313,6 +313,31 @@ pub enum Action {
     Change(Change),
 }
 
+/// The rows of a result that its reader keeps.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Kept {
+    /// At most their number.
+    Nothing,
+    /// All, in any order.
+    All,
+    /// The only one, by an `INTO` for which a second is an error.
+    Only,
+    /// The first, by any other `INTO`.
+    First,
+    /// The last, by MySQL's `@name := …`, where each row replaces the values of the one before.
+    Last,
+    /// One after another, by a cursor.
+    Sequence,
+    /// One after another, by a loop that only adds them up.
+    Terms,
+}
+
+impl Kept {
+    pub(crate) fn is_cursor(self) -> bool {
+        matches!(self, Kept::Sequence | Kept::Terms)
+    }
+}
+
 /// A statement of a file, with gaps for the values of variables.
 #[derive(Serialize, Deserialize)]
 pub struct Command {
@@ -324,10 +349,7 @@ pub struct Command {
     pub is_counted: bool,
     /// Whether this is MySQL's own `SELECT … INTO @name`: no row changes nothing, and two are an error.
     pub sets_user_variables: bool,
-    /// Whether these are set by `@name := …` instead, where each row replaces the values of the one before.
-    pub keeps_last_row: bool,
-    /// Whether its variables take one row after another.
-    pub is_cursor: bool,
+    pub kept: Kept,
     /// The statement's place in its transaction. A line can have several statements.
     pub step: Option<usize>,
     /// Whether these are rows of a dump, which may come before their parents.
@@ -352,8 +374,7 @@ impl Command {
             action,
             is_counted: false,
             sets_user_variables: false,
-            keeps_last_row: false,
-            is_cursor: false,
+            kept: Kept::All,
             step: None,
             is_restored: false,
             caught: Vec::new(),

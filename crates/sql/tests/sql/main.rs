@@ -1,10 +1,12 @@
 //! SQL as text on PostgreSQL and MySQL: recorded runs of real servers, and the rules beyond them.
 
 mod calls;
+mod choices;
 mod cures;
 mod locks;
 mod measured;
 mod mutated;
+mod names;
 mod pasted;
 mod recorded;
 mod refusals;

@@ -59,6 +59,20 @@ fn a_function_that_checks_without_a_lock_overdraws() {
 }
 
 #[test]
+fn a_trigger_races_whatever_fires_it_and_whatever_its_name() {
+    let verdict = |text: &str| {
+        verdict(&read(text, Engine::Postgres).unwrap(), Level::ReadCommitted, 999).unwrap()
+    };
+    let generated =
+        include_str!("../../../../tests/data/faults/passes/trigger-of-generated-column.sql");
+    let rule = "-- never: over\nSELECT * FROM budget WHERE remaining < 0";
+    assert_eq!(verdict(&format!("{generated}\n{rule}")), "over");
+    let early = include_str!("../../../../tests/data/faults/passes/trigger-before-foreign-key.sql");
+    assert_eq!(verdict(early), "entry on a closed account");
+    assert_eq!(verdict(&early.replace("\"CheckOpen\"", "CheckOpen")), "safe");
+}
+
+#[test]
 fn a_function_is_sent_as_plain_statements() {
     let update = "UPDATE accounts SET balance = balance - 80 WHERE id = 1";
     for call in ["withdraw(1, 80)", "SELECT public.withdraw(p_amount => 80, p_account => '1');"] {

@@ -1,4 +1,4 @@
-//! A small search over a recipe: every order of steps, every waking order, and every victim.
+//! A small search over a recipe: every order of steps, every pick of a row, every waking order, and every victim.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -36,6 +36,10 @@ impl World {
     }
 
     fn successors(&self, recipe: &Recipe) -> Result<Vec<World>, Refusal> {
+        if let Some((who, rows)) = self.server.undecided() {
+            let after = |nth| self.after(recipe, who, |world| world.server.pick(who, nth));
+            return Ok((0..rows).map(after).collect());
+        }
         let mut all = Vec::new();
         for who in self.server.runnable() {
             all.push(self.after(recipe, who, |world| world.server.resume(who)));

@@ -433,3 +433,57 @@ BEGIN
     INSERT INTO seen VALUES (amount);
   END IF;
 END $$ LANGUAGE plpgsql
+
+-- case: a name in quotes is another name → 1 2 80
+CREATE FUNCTION note() RETURNS trigger AS $$
+DECLARE "N" INT := 1; n INT := 2;
+BEGIN
+  IF TG_NAME = 'A1' THEN INSERT INTO seen VALUES ("N"), (N); ELSE INSERT INTO seen VALUES (3); END IF;
+  RETURN NULL;
+END $$ LANGUAGE plpgsql;
+CREATE TRIGGER "A1" AFTER UPDATE ON e FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER a1 AFTER UPDATE ON e FOR EACH ROW EXECUTE FUNCTION note();
+DROP TRIGGER A1 ON e;
+CREATE FUNCTION f(amount INT) RETURNS VOID AS $$
+BEGIN
+  UPDATE e SET v = 0 WHERE id = 2;
+  INSERT INTO seen VALUES (amount);
+END $$ LANGUAGE plpgsql
+
+-- case: the check of a foreign key runs among the triggers, by its name → 7 8
+CREATE TABLE child (id INT PRIMARY KEY, parent INT REFERENCES seen (n));
+CREATE TABLE orphan (id INT PRIMARY KEY, parent INT REFERENCES seen (n));
+CREATE FUNCTION adopt() RETURNS trigger AS $$
+BEGIN
+  PERFORM 1 FROM gate FOR UPDATE;
+  INSERT INTO seen VALUES (NEW.parent);
+  RETURN NULL;
+END $$ LANGUAGE plpgsql;
+CREATE TRIGGER "RA" AFTER INSERT ON child FOR EACH ROW EXECUTE FUNCTION adopt();
+CREATE TRIGGER "RZ" AFTER INSERT ON orphan FOR EACH ROW EXECUTE FUNCTION adopt();
+CREATE FUNCTION f(amount INT) RETURNS VOID AS $$
+BEGIN
+  INSERT INTO child VALUES (1, 7), (2, 8);
+  BEGIN
+    INSERT INTO orphan VALUES (1, 9);
+  EXCEPTION WHEN foreign_key_violation THEN NULL;
+  END;
+END $$ LANGUAGE plpgsql
+
+-- case: UPDATE OF a generated column fires for its inputs, and after a BEFORE trigger for all → 11 22
+CREATE TABLE plain (id INT PRIMARY KEY, qty INT, other INT, total INT GENERATED ALWAYS AS (qty * 10) STORED);
+CREATE TABLE watched (id INT PRIMARY KEY, qty INT, other INT, total INT GENERATED ALWAYS AS (qty * 10) STORED);
+INSERT INTO plain (id, qty, other) VALUES (1, 0, 11);
+INSERT INTO watched (id, qty, other) VALUES (1, 0, 21);
+CREATE FUNCTION note() RETURNS trigger AS $$
+BEGIN INSERT INTO seen VALUES (NEW.other); RETURN NULL; END $$ LANGUAGE plpgsql;
+CREATE FUNCTION pass() RETURNS trigger AS $$ BEGIN RETURN NEW; END $$ LANGUAGE plpgsql;
+CREATE TRIGGER note AFTER UPDATE OF total ON plain FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER note AFTER UPDATE OF total ON watched FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TRIGGER pass BEFORE UPDATE OF qty ON watched FOR EACH ROW EXECUTE FUNCTION pass();
+CREATE FUNCTION f(amount INT) RETURNS VOID AS $$
+BEGIN
+  UPDATE plain SET qty = qty WHERE id = 1;
+  UPDATE plain SET other = 12 WHERE id = 1;
+  UPDATE watched SET other = 22 WHERE id = 1;
+END $$ LANGUAGE plpgsql

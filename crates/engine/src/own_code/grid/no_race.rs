@@ -1,13 +1,18 @@
 //! Finds an order in which the calls break a `never` query one after another. No lock prevents that.
 
 use std::collections::VecDeque;
+use std::ops::Range;
 
 use faultline_kernel::{Action, Span};
 use faultline_protocols::ledger::Law;
 use faultline_protocols::wallet;
 
 use crate::catalog::Setup;
+use crate::run::turns::{choose, picks};
 use crate::{Instruction, Timeline};
+
+/// The most runs that are tried with another row than the first, where SQL leaves the order open.
+const MAX_PICKED: usize = 100;
 
 /// A run without faults in which each call begins when the one before has ended, and a `never` query finds a row.
 #[derive(Clone)]
@@ -28,20 +33,43 @@ impl SerialBreach {
         let recipe = wallet::recipe_of(wallet::OWN, &setup.settings)?;
         let names = wallet::call_names(&recipe);
         let mut orders = VecDeque::from([(Vec::new(), Timeline::new(setup.clone(), Vec::new()))]);
+        let mut tries = 0..MAX_PICKED;
         while let Some((before, start)) = orders.pop_front() {
             for call in (0..names.len()).filter(|call| !before.contains(call)) {
                 let (order, mut run) = ([&before[..], &[call]].concat(), start.clone());
                 run.give(Span::ZERO, &Instruction::Do(Action::Command(call as u16)), None).ok()?;
-                run.play_out();
-                if let Some(rule) = broken_rule(&run, start.len(), &counts) {
-                    let order = order.iter().map(|call| names[*call].clone()).collect();
-                    return Some(SerialBreach { rule, order, run });
+                let mut runs = vec![run];
+                while let Some(mut run) = runs.pop() {
+                    runs.extend(play_out(&mut run, &mut tries));
+                    if let Some(rule) = broken_rule(&run, start.len(), &counts) {
+                        let order = order.iter().map(|call| names[*call].clone()).collect();
+                        return Some(SerialBreach { rule, order, run });
+                    }
+                    orders.push_back((order.clone(), run));
                 }
-                orders.push_back((order, run));
             }
         }
         None
     }
+}
+
+/// Plays a call to its end. Returns a run for each other row that it could have picked, while `tries` are left.
+fn play_out(run: &mut Timeline, tries: &mut Range<usize>) -> Vec<Timeline> {
+    let (start, mut others) = (run.len(), Vec::new());
+    run.play_out();
+    for step in start..run.len() {
+        let fired = run.record(step + 1).and_then(|record| record.fired.clone());
+        let Some(fired) = fired.filter(|timer| timer.name.starts_with(wallet::PICK)) else {
+            continue;
+        };
+        let before = run.until(step);
+        let rivals = picks(before.world()).into_iter().filter(|(_, timer)| *timer != fired.name);
+        for ((node, timer), _) in rivals.zip(&mut *tries) {
+            let mut other = before.clone();
+            others.extend(choose(&mut other, node, timer).ok().map(|()| other));
+        }
+    }
+    others
 }
 
 /// Finds a rule that counts, and is broken in a step after `from`. A later commit may have mended the rows.

@@ -155,7 +155,11 @@ impl CellSearch {
             }
         }
         for (action, node, timer) in choices {
-            let alone = self.frontier.moves(last).all(|(_, mover, _)| *mover == node);
+            let earlier = self.frontier.moves(last).map(|(_, mover, name)| (*mover, name));
+            let moves = earlier.chain([(node, &timer)]);
+            let movers: Vec<_> =
+                moves.filter(|(_, name)| !name.starts_with(wallet::PICK)).collect();
+            let alone = movers.iter().all(|(mover, _)| *mover == movers[0].0);
             let (next, trouble) =
                 make(world, action, &mut |now| coverage.record_message(world, now, alone));
             self.unobserved.retain(|column| !ids::are_observed(&next, column));

@@ -6,16 +6,17 @@ use std::sync::Arc;
 
 use faultline_kernel::services::redis;
 use faultline_kernel::{Action, Fate, NodeId, Rng, Step};
-use faultline_sql::{Answer, Datum, Level, Recipe, Server, Sql, SqlHistory};
+use faultline_sql::{Answer, Candidate, Datum, Level, Recipe, Server, Sql, SqlHistory};
 pub use faultline_sql::{Committed, Executed, Race, RaceKind};
 
 use super::app::Request;
 use super::database::{Memory, Stored, app_of, session};
 use super::wire::{Locking, Query, Reply};
-use super::{ARENA, ROW_COUNT, disks, found, level, recipe_of};
+use super::{ARENA, PICK, ROW_COUNT, disks, found, level, recipe_of};
 use crate::Entry;
 use crate::actor::{Message, World};
 use crate::settings::Settings;
+use crate::wording::Timed;
 
 pub use words::{Exchange, Passage, Told, plain_markdown};
 
@@ -39,6 +40,15 @@ enum Turn {
     BeginsAgain,
 }
 
+/// A row that a call took where SQL leaves the order open.
+pub struct Picked {
+    pub call: usize,
+    pub step: usize,
+    pub row: Candidate,
+    /// Whether its statement has yet to be answered.
+    is_open: bool,
+}
+
 pub struct Transcript {
     recipe: Arc<Recipe>,
     level: Level,
@@ -56,6 +66,7 @@ pub struct Transcript {
     history: SqlHistory,
     /// The calls that have released a lock in Redis, each with the step in which Redis learnt of it.
     unlocks: Vec<(usize, usize)>,
+    pub picked: Vec<Picked>,
 }
 
 impl Transcript {
@@ -77,6 +88,7 @@ impl Transcript {
             steps: 0,
             history: SqlHistory::default(),
             unlocks: Vec::new(),
+            picked: Vec::new(),
         };
         for (step, mut rng) in steps {
             transcript.follow(&mut world, &step, &mut rng)?;
@@ -152,6 +164,9 @@ impl Transcript {
         let sent: Vec<_> =
             sent.chain(outcome.unsent.iter().map(|(to, lost)| (*to, lost))).collect();
         self.note_faults(&before, step.action, world);
+        if let Some(timer) = &outcome.fired {
+            self.note_pick(&before, &timer.words().name);
+        }
         match &outcome.arrived {
             Some((at, message, Fate::Handled)) => {
                 let reply = sent.iter().find(|(to, _)| *to == at.from).map(|(_, reply)| *reply);
@@ -170,14 +185,33 @@ impl Transcript {
                 self.has_rare_victim |= victims.first() != Some(&session(app));
             }
             let (call, answer) = (app.index(), answer.clone());
+            let mut picked = Vec::new();
+            for pick in self.picked.iter_mut().filter(|pick| pick.call == call && pick.is_open) {
+                picked.push(pick.row.clone());
+                pick.is_open = false;
+            }
             if let Some(sql) = self.note_answer(call, answer.clone())
                 && let [Some(old), Some(new)] = [&before, &*world].map(stored)
             {
-                self.history.note(Executed { call, step: self.steps, sql, answer }, old, new);
+                self.history.note(
+                    Executed { call, step: self.steps, sql, answer, picked },
+                    old,
+                    new,
+                );
             }
         }
         self.note_closed_sessions(&before, world, false);
         self.has_race |= memory::<Memory>(world).is_some_and(|now| now.server.runnable().len() > 1);
+        Some(())
+    }
+
+    /// Notes the row that a timer picks, if it is such a one.
+    fn note_pick(&mut self, before: &World, timer: &str) -> Option<()> {
+        let number: usize = timer.strip_prefix(PICK)?.parse().ok()?;
+        let server = &memory::<Memory>(before)?.server;
+        let call = app_of(server.undecided()?.0).index();
+        let row = server.candidates().into_iter().nth(number - 1)?;
+        self.picked.push(Picked { call, step: self.steps, row, is_open: true });
         Some(())
     }
 

@@ -4,7 +4,7 @@ use faultline_kernel::text::{Lang, Text, fill};
 use faultline_sql::{Answer, Datum, Engine, Sql, spelling};
 use serde::Serialize;
 
-use super::{Transcript, Turn};
+use super::{Picked, Transcript, Turn};
 
 const HEADING: Text = Text::new("Statement by statement: {} at {}", "逐条语句重现：{}，{}");
 const START: Text = Text::new(
@@ -34,9 +34,14 @@ const TRIGGER: Text = Text::new(
     "触发器里的语句由数据库自己执行，不要手工输入。要手工重现这个顺序，请在触发器里加一句 sleep。",
 );
 const RANDOM: Text = Text::new(
-    "A random order can give other rows, so this can take a few tries.",
-    "随机排序可能选中别的行，因此可能要多试几次。",
+    "In line {}, {}. A random order can give other rows, so this can take a few tries.",
+    "第 {} 行：{}。随机排序可能选中别的行，因此可能要多试几次。",
 );
+const OPEN_ORDER: Text = Text::new(
+    "In line {}, {}. SQL leaves the order of these rows open, so your server may take others, today or after an update. To settle it, end the ORDER BY with a unique key.",
+    "第 {} 行：{}。SQL 没有规定这些行的先后，你的数据库可能选中别的行，更新数据后也可能改变。要固定顺序，请在 ORDER BY 末尾加上唯一键。",
+);
+const TAKES: Text = Text::new("{} takes {}", "{} 选中 {}");
 const MATCHED: Text = Text::new(
     "The counts are of matched rows, as with CLIENT_FOUND_ROWS. MySQL’s command line counts changed rows.",
     "这里按匹配行计数，即 CLIENT_FOUND_ROWS 的行为；MySQL 命令行按实际改动的行计数。",
@@ -232,7 +237,6 @@ impl Teller<'_> {
                 !has_trigger && transcript.has_statement(&|sql| sql.command.enclosing.is_some()),
                 MYSQL_FUNCTION,
             ),
-            (transcript.has_statement(&Sql::is_random), RANDOM),
             (is_mysql && transcript.quotes_names(), QUOTES),
             (is_mysql && transcript.counts_matched, MATCHED),
             (transcript.values().any(Datum::is_reading), TIMES),
@@ -244,7 +248,26 @@ impl Teller<'_> {
             .iter()
             .filter(|(applies, _)| *applies)
             .map(|(_, note)| note.say(self.lang).into())
+            .chain(self.picks())
             .collect()
+    }
+
+    /// Names the rows that were picked, in one note for each line.
+    fn picks(&self) -> Vec<String> {
+        let mut picked: Vec<&Picked> = self.transcript.picked.iter().collect();
+        picked.sort_by_key(|pick| pick.row.line);
+        let takes =
+            |pick: &&Picked| fill(TAKES.say(self.lang), &[&letter(pick.call), &pick.row.name]);
+        let note = |picks: &[&Picked]| {
+            let (first, all) = (&picks[0].row, picks.iter().map(takes).collect::<Vec<_>>());
+            let all = spelling::concrete_in(
+                &all.join(Text::new(", then ", "，然后 ").say(self.lang)),
+                &self.transcript.recipe,
+            );
+            let note = if first.is_random { RANDOM } else { OPEN_ORDER };
+            fill(note.say(self.lang), &[first.line.to_string(), one_line(&all)])
+        };
+        picked.chunk_by(|first, second| first.row.line == second.row.line).map(note).collect()
     }
 
     fn say(&self, en: &'static str, zh: &'static str, value: &str) -> String {

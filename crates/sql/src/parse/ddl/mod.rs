@@ -16,8 +16,9 @@ pub(super) use sift::{
 };
 
 use super::findings::Findings;
+use super::identifier::stored_name;
 use super::lexer::{self, Class, Lexeme, after, spelled};
-use super::lower::{self, Names, lowercase, simple, table_named};
+use super::lower::{self, Names, simple, table_named};
 use super::routine::Routines;
 use super::tree::{
     Action, Collation, Column, Command, Engine, Expr, ForeignKey, Index, MAX_ROWS, Recipe, Refusal,
@@ -208,7 +209,7 @@ impl Definitions {
                 .iter()
                 .filter(|label| label.class == Class::Text)
                 .map(|label| label.text.clone());
-            self.schema.enums.push((name.text.to_lowercase(), labels.collect()));
+            self.schema.enums.extend(lexer::word(name).zip(Some(labels.collect())));
             return Ok(true);
         } else if !starts(&[
             "CREATE TABLE",
@@ -301,7 +302,8 @@ impl Definitions {
             std::mem::take(&mut self.references)
         {
             let name = constraint.foreign_table.0.last().and_then(|part| part.as_ident());
-            if name.is_some_and(|name| findings.is_spoiled(&lowercase(name))) {
+            if name.is_some_and(|name| findings.is_spoiled(&stored_name(name, self.schema.engine)))
+            {
                 continue;
             }
             let found = self.foreign_key(table, column, &constraint);
@@ -403,7 +405,9 @@ impl Definitions {
             |(nth, index): &(usize, &Index)| match (&index.columns[..], &referred_columns[..]) {
                 ([_], []) => *nth == 0,
                 ([key], [name]) => {
-                    index.is_unique && index.is_plain() && lowercase(name) == columns[*key].name
+                    index.is_unique
+                        && index.is_plain()
+                        && stored_name(name, self.schema.engine) == columns[*key].name
                 }
                 _ => false,
             };

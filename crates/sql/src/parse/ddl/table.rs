@@ -5,8 +5,9 @@ use sqlparser::ast::{self, ColumnOption, TableConstraint};
 
 use super::super::clauses::sort_key;
 use super::super::column::{is_serial, value_type};
+use super::super::identifier::stored_name;
 use super::super::lower::{
-    Lower, Names, column_named, defined_twice, line_of, lowercase, simple, table_named,
+    Lower, Names, column_named, defined_twice, line_of, simple, table_named,
 };
 use super::super::tree::{
     Cause, Collation, Column, Datum, Engine, Expr, Index, Place, Refusal, Serial, Table, Type,
@@ -35,7 +36,7 @@ impl Definitions {
         if columns.is_empty() {
             return unmodelled(create);
         }
-        let name = lowercase(simple(&create.name)?);
+        let name = stored_name(simple(&create.name)?, self.schema.engine);
         if table_named(&self.schema, &create.name).is_ok() {
             return Err(defined_twice(&name));
         }
@@ -133,7 +134,7 @@ impl Definitions {
                 self.schema.enums.push((String::new(), labels.clone()));
             }
             let column = Column {
-                name: lowercase(name),
+                name: stored_name(name, self.schema.engine),
                 of_type,
                 is_required: false,
                 default: Expr::NULL,
@@ -302,7 +303,7 @@ impl Definitions {
         columns.iter().for_each(|&column| table.columns[column].is_required = true);
         table.indexes[0].columns = columns;
         if let Some(name) = label.or(name.as_ref()) {
-            table.indexes[0].name = lowercase(name);
+            table.indexes[0].name = stored_name(name, self.schema.engine);
         }
         Ok(())
     }
@@ -352,8 +353,10 @@ impl Definitions {
             (condition.has_query(), "CHECK (SELECT …)"),
         ])?;
         let table = &mut self.schema.tables[table];
-        let name =
-            label.or(name.as_ref()).map_or_else(|| format!("{}_check", table.name), lowercase);
+        let name = label.or(name.as_ref()).map_or_else(
+            || format!("{}_check", table.name),
+            |name| stored_name(name, self.schema.engine),
+        );
         table.checks.push((name, condition));
         Ok(())
     }
@@ -404,7 +407,7 @@ impl Definitions {
         let made_up = || {
             format!("{}_{}_{}", table.name, parts.join("_"), if is_unique { "key" } else { "idx" })
         };
-        let name = name.map_or_else(made_up, lowercase);
+        let name = name.map_or_else(made_up, |name| stored_name(name, self.schema.engine));
         table.indexes.push_mut(Index { name, columns, is_unique, ..Index::default() })
     }
 }

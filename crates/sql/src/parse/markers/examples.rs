@@ -1,6 +1,7 @@
 //! Chooses the arguments of two calls so that they meet: the same row, all that it holds, and new keys that differ.
 
 use super::super::ddl::IgnoredReference;
+use super::super::lexer::word;
 use super::super::tree::{Action, Datum, Expr, Op, Source, Type};
 use super::usage::{self, Role};
 use super::{Class, Lexeme, Recipe, Statement};
@@ -86,7 +87,7 @@ fn origin(value: &Lexeme, body: &[Statement], recipe: &Recipe) -> Option<Place> 
         usage::tables(statement, "UPDATE FROM JOIN").iter().find_map(|table| {
             let table = tables.iter().position(|known| known.name == *table)?;
             let mut columns = tables[table].columns.iter();
-            Some((table, columns.position(|known| known.name.eq_ignore_ascii_case(&name.text))?))
+            Some((table, columns.position(|known| Some(&known.name) == word(name).as_ref())?))
         })
     };
     let read = body.iter().find_map(|statement| {

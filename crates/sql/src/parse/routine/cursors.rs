@@ -4,7 +4,7 @@
 use super::super::kind::Kind;
 use super::super::lexer::Lexeme;
 use super::super::lower::uneven_into;
-use super::super::tree::{Expr, Op, ROW_COUNT, Refusal, Step};
+use super::super::tree::{Expr, Kept, Op, ROW_COUNT, Refusal, Step};
 use super::builder::Builder;
 use super::condition::{ANY_WARNING, NOT_FOUND};
 use super::loops::MAX_TURNS;
@@ -19,6 +19,7 @@ pub(super) struct Cursor {
     pub number: usize,
     pub name: String,
     pub query: Vec<Lexeme>,
+    pub kept: Kept,
 }
 
 /// The variables of a cursor.
@@ -59,7 +60,7 @@ impl Builder<'_> {
 
     fn open_plain(&mut self, cursor: &Cursor, query: Phrase) -> Read<()> {
         let (mut command, kinds) = self.lowered(query)?;
-        command.is_cursor = true;
+        command.kept = cursor.kept;
         // In PostgreSQL, only a function locks its first rows all at once.
         let is_lazy = self.is_postgres() && !self.context.is_in_statement;
         if kinds.is_empty() || is_lazy && has_effect(&command.action) {

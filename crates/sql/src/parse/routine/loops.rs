@@ -1,13 +1,14 @@
 //! Reads each kind of loop as blocks around a [`Statement::Repeat`], and lays out its turns one after another.
 
 use super::super::lexer::{Lexeme, after, spelled};
-use super::super::tree::{Engine, Refusal, Step};
+use super::super::tree::{Engine, Kept, Refusal, Step};
 use super::builder::Builder;
 use super::condition::NULL_NOT_ALLOWED;
 use super::cursors::Cursor;
 use super::phrase::{
     Phrase, begins, cut, eat, expect, find, mentions, path, unexpected, until, variable, written,
 };
+use super::sums::{is_forgotten, only_adds};
 use super::syntax::{Block, Body, Reader, Statement, targets};
 use super::{Read, refuse, unmodelled};
 
@@ -92,6 +93,14 @@ impl Reader<'_> {
         expect(&mut self.rest, "END")?;
         expect(&mut self.rest, if is_mysql { &first.text } else { "LOOP" })?;
         self.eat_label(given.as_ref());
+        if let (Some(Statement::Open(cursor)), Some(Statement::Fetch(_, row, _))) =
+            (head.declarations.first_mut(), head.tests.first())
+            && !self.scopes.iter().any(|outer| outer.is_loop)
+            && only_adds(&head.turn.body, row)
+            && is_forgotten(row, self.whole, self.rest)
+        {
+            cursor.kept = Kept::Terms;
+        }
         let turn = at(line, head.tests.into_iter().chain([Statement::Block(head.turn)]));
         let body = at(line, [Statement::Repeat(turn)]);
         let turns = Statement::Block(Block { label: Some(label), body, ..Block::default() });
@@ -182,7 +191,7 @@ impl Reader<'_> {
     /// Notes the query of a cursor or a `FOR`.
     pub(super) fn cursor(&mut self, name: &str, query: Phrase) -> Cursor {
         let (number, name) = (self.cursors.len(), name.to_owned());
-        self.cursors.push(Cursor { number, name, query: query.to_vec() });
+        self.cursors.push(Cursor { number, name, query: query.to_vec(), kept: Kept::Sequence });
         self.cursors[number].clone()
     }
 

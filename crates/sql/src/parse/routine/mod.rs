@@ -2,7 +2,7 @@
 //!
 //! A routine becomes the same steps as a `-- transaction:`, with the `BEGIN`, `SAVEPOINT` and `COMMIT` that its server
 //! implies. `header` and `syntax` read it, and `reach` finds those that can run. `builder` lowers it, with `variables`,
-//! `value`, `sql`, `handlers`, `loops` and `cursors`. `calls` and `triggers` lay out one inside another, with `nesting`.
+//! `value`, `sql`, `handlers`, `loops`, `sums` and `cursors`. `calls` and `triggers` lay out one inside another, with `nesting`.
 
 mod builder;
 mod calls;
@@ -15,6 +15,7 @@ mod nesting;
 mod phrase;
 mod reach;
 mod sql;
+mod sums;
 mod syntax;
 mod triggers;
 mod unread;
@@ -45,14 +46,6 @@ fn defined(statement: Phrase) -> Option<(String, Phrase)> {
 /// Tells whether a definition is that of a trigger's function, which no client can call.
 fn is_for_trigger(definition: Phrase) -> bool {
     definition.iter().any(|lexeme| lexeme.is("TRIGGER"))
-}
-
-/// Splits a `-- run:` line into the name and what follows it.
-fn invoked(head: &Lexeme, engine: Engine) -> Option<(String, Vec<Lexeme>)> {
-    let lexemes = lexed(&head.text, head.line, engine).ok()?;
-    let mut rest = *lexer::statements(&lexemes).first()?;
-    ["SELECT * FROM", "SELECT", "CALL"].iter().any(|words| eat(&mut rest, words));
-    Some((routine_name(&mut rest).ok()?, rest.to_vec()))
 }
 
 /// The parts of a routine that suggest a call of it.
@@ -145,8 +138,12 @@ impl<'l> Routines<'l> {
             transactions.extend(lexer::statements(part.body));
             taken.extend(program::signature(part.head, engine).map(|(name, _)| name));
         }
-        for (name, _) in of(Section::Run).filter_map(|part| invoked(part.head, engine)) {
+        let marked = taken.len();
+        for (name, _) in
+            of(Section::Run).filter_map(|part| routines.invoked(part.head)).collect::<Vec<_>>()
+        {
             if !taken.contains(&name)
+                && !taken[..marked].contains(&name.to_lowercase())
                 && let Some(routine) = routines.routine(&name)?
             {
                 if routine.header.is_for_trigger {
@@ -172,6 +169,17 @@ impl<'l> Routines<'l> {
             );
         }
         Ok(routines)
+    }
+
+    /// Splits a `-- run:` line into the name and what follows it. No server reads that line, so its name needs no quotes.
+    fn invoked(&self, head: &Lexeme) -> Option<(String, Vec<Lexeme>)> {
+        let lexemes = lexed(&head.text, head.line, self.engine).ok()?;
+        let mut rest = *lexer::statements(&lexemes).first()?;
+        ["SELECT * FROM", "SELECT", "CALL"].iter().any(|words| eat(&mut rest, words));
+        let name = routine_name(&mut rest).ok()?;
+        let alike = self.definitions.iter().filter(|(known, _)| known.eq_ignore_ascii_case(&name));
+        let meant = alike.min_by_key(|(known, _)| *known != name).map(|(known, _)| known.clone());
+        Some((meant.unwrap_or(name), rest.to_vec()))
     }
 
     pub(super) fn called(&self) -> impl Iterator<Item = &str> {
@@ -298,7 +306,7 @@ impl<'l> Routines<'l> {
 
     /// Lowers a `-- run:` line; `None` if it calls no routine.
     pub(super) fn program(&self, schema: &Schema, run: &Lexeme) -> Read<Option<Program>> {
-        let Some((name, call)) = invoked(run, schema.engine) else { return Ok(None) };
+        let Some((name, call)) = self.invoked(run) else { return Ok(None) };
         let Some(routine) = self.called.iter().find(|routine| routine.header.name == name) else {
             return Ok(None);
         };

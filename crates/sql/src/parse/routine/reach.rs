@@ -96,7 +96,9 @@ impl<'l> Routines<'l> {
         };
         Ok(match (self.routine(&name)?, arguments) {
             (None, [column]) if name == "moddatetime" => {
-                let column = [Lexeme { class: Class::Word, ..column.clone() }];
+                let class =
+                    if column.class == Class::Word { Class::Word } else { Class::Quoted('"') };
+                let column = [Lexeme { class, ..column.clone() }];
                 let body =
                     written("BEGIN NEW.{} := now(); RETURN NEW; END", &[&column], column[0].line);
                 Some(inline(Language::PlPgSql, body))

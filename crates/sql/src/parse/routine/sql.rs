@@ -4,7 +4,7 @@ use super::super::kind::Kind;
 use super::super::lexer::{Class, ROW_COUNT_NAME, after, spelled};
 use super::super::lower;
 use super::super::tree::{
-    Action, Column, Command, Datum, Expr, Insert, Level, Op, ROW_COUNT, Select, Shared, Step,
+    Action, Column, Command, Datum, Expr, Insert, Kept, Level, Op, ROW_COUNT, Select, Shared, Step,
 };
 use super::builder::Builder;
 use super::calls::HAS_ROW;
@@ -79,6 +79,12 @@ impl<'b> Builder<'b> {
         catches.retain(|(condition, ..)| condition.prefix != NOT_FOUND);
         command.caught = catches.iter().map(|(condition, ..)| condition.prefix.clone()).collect();
         command.step = Some(step);
+        command.kept = match command.kept {
+            _ if into.is_empty() => Kept::Nothing,
+            Kept::All if command.sets_user_variables => Kept::Only,
+            Kept::All => Kept::First,
+            kept => kept,
+        };
         self.inherit(&mut command)?;
         self.push(Step::Send(Shared::new(command), into));
         if !catches.is_empty() {
@@ -247,8 +253,16 @@ impl<'b> Builder<'b> {
         })?;
         let into = self.targets(&query.into, |it| it.labels_of(&query.sql, &command.action))?;
         let keeps = !into.is_empty();
-        (command.sets_user_variables, command.keeps_last_row) =
-            (keeps && !is_postgres, query.keeps_last_row);
+        command.sets_user_variables = keeps && !is_postgres;
+        // `@name := …` and `RETURN QUERY` take any number of rows.
+        let keeps_one = keeps && !query.keeps_last_row && !query.is_returned;
+        let forbids_more =
+            query.is_strict || keeps_one && !is_select && self.header.language != Language::Sql;
+        if query.keeps_last_row {
+            command.kept = Kept::Last;
+        } else if forbids_more {
+            command.kept = Kept::Only;
+        }
         command.is_counted = !is_postgres && !is_select && self.needed.has(ROW_COUNT_NAME);
         // PL/pgSQL fetches only the rows that it needs, and so locks no others.
         if let Action::Select(select) = &mut command.action
@@ -268,9 +282,7 @@ impl<'b> Builder<'b> {
             }
         }
         self.send(command, &kinds, into)?;
-        // `@name := …` and `RETURN QUERY` take any number of rows.
-        let keeps = keeps && !query.keeps_last_row && !query.is_returned;
-        self.count(match (is_select, keeps) {
+        self.count(match (is_select, keeps_one) {
             (true, true) => count(Op::Least, 1),
             (true, false) if !is_postgres => number(-1),
             _ => Expr::Variable(ROW_COUNT),
@@ -278,10 +290,10 @@ impl<'b> Builder<'b> {
         if query.is_strict {
             self.raise_if(count(Op::Eq, 0), NO_DATA_FOUND)?;
         }
-        if query.is_strict || keeps && !is_select && self.header.language != Language::Sql {
+        if forbids_more {
             self.raise_if(count(Op::Gt, 1), TOO_MANY_ROWS)?;
         }
-        if keeps && self.catches().iter().any(|(condition, ..)| condition.covers(NOT_FOUND)) {
+        if keeps_one && self.catches().iter().any(|(condition, ..)| condition.covers(NOT_FOUND)) {
             self.raise_if(count(Op::Eq, 0), NOT_FOUND)?;
         }
         Ok(())

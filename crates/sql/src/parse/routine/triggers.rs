@@ -4,13 +4,16 @@ use super::super::ddl::{Trigger, is_harmless};
 use super::super::kind::Kind;
 use super::super::lexer::spelled;
 use super::super::listing;
-use super::super::tree::{Action, Command, Datum, Event, Expr, Step, Triggers};
+use super::super::tree::{Action, Command, Datum, Event, Expr, Moment, Step, Table, Triggers};
 use super::builder::Builder;
 use super::phrase::{Phrase, list, mentions};
 use super::syntax::flattened;
 use super::unread::Needed;
 use super::variables::Record;
 use super::{Read, Routine, unmodelled};
+
+/// The start of the names of PostgreSQL's own triggers that check a foreign key. They are sorted among the others.
+const KEY_CHECK: &str = "RI_ConstraintTrigger_c_";
 
 /// The row that a trigger runs for.
 #[derive(Clone)]
@@ -24,8 +27,8 @@ pub(super) struct TriggerRow {
     new: Vec<usize>,
 }
 
-/// A moment, as an event and whether it lies before that, with its triggers.
-type Due<'b> = (Event, bool, Vec<&'b (Trigger<'b>, Routine<'b>)>);
+/// A moment of an event, with its triggers.
+type Due<'b> = (Event, Moment, Vec<&'b (Trigger<'b>, Routine<'b>)>);
 
 impl<'b> Builder<'b> {
     /// Lists the triggers that a statement can fire.
@@ -46,10 +49,10 @@ impl<'b> Builder<'b> {
             set.iter().map(|(column, _)| table.columns[*column].name.as_str()).collect();
         let mut due = Vec::new();
         for event in own.into_iter().chain((!set.is_empty()).then_some(Event::Update)) {
-            for is_before in [true, false] {
+            for moment in [Moment::Before, Moment::BeforeKeys, Moment::After] {
                 let fires = |(trigger, routine): &&(Trigger, Routine)| {
                     trigger.table_name == table.name
-                        && trigger.is_before() == is_before
+                        && self.moment_of(trigger, table) == moment
                         && trigger.is_for(event.keyword())
                         && (event != Event::Update
                             || columns.iter().any(|column| trigger.watches(column)))
@@ -57,11 +60,20 @@ impl<'b> Builder<'b> {
                         && (self.context.setup_line.is_none()
                             || !self.routines.only_checks(trigger, routine))
                 };
-                due.push((event, is_before, self.routines.triggers.iter().filter(fires).collect()));
+                due.push((event, moment, self.routines.triggers.iter().filter(fires).collect()));
             }
         }
         due.retain(|(.., triggers): &Due| !triggers.is_empty());
         due
+    }
+
+    fn moment_of(&self, trigger: &Trigger, table: &Table) -> Moment {
+        let has_checks = self.is_postgres() && !table.foreign_keys.is_empty();
+        match trigger.is_before() {
+            true => Moment::Before,
+            false if has_checks && trigger.name.as_str() < KEY_CHECK => Moment::BeforeKeys,
+            false => Moment::After,
+        }
     }
 
     /// Lowers the triggers of the statement at a step, which a run without them jumps over.
@@ -70,7 +82,8 @@ impl<'b> Builder<'b> {
             self.commands(statement).take(1).flat_map(|own| own.action.tables()).collect();
         let Some(&table) = tables.last().filter(|_| !due.is_empty()) else { return Ok(()) };
         let (over, mut all) = (self.jump(), Vec::new());
-        for (event, is_before, triggers) in due {
+        for (event, moment, triggers) in due {
+            let is_before = moment == Moment::Before;
             let (entry, first) = (self.steps.len(), self.variables.len());
             let [old, new] =
                 [("old", Event::Insert), ("new", Event::Delete)].map(|(name, lacks)| {
@@ -105,15 +118,7 @@ impl<'b> Builder<'b> {
             let names: Vec<&str> =
                 triggers.iter().map(|(trigger, _)| trigger.name.as_str()).collect();
             let TriggerRow { old, new, .. } = row;
-            all.push(Triggers {
-                event,
-                is_before,
-                names: names.join(", "),
-                entry,
-                old,
-                new,
-                locals,
-            });
+            all.push(Triggers { event, moment, names: names.join(", "), entry, old, new, locals });
         }
         self.land(&[over]);
         if let Step::Send(command, _) = &mut self.steps[statement].1

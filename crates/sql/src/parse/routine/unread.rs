@@ -3,8 +3,9 @@
 
 use sqlparser::ast;
 
+use super::super::identifier::stored_name;
 use super::super::lexer::{Class, Lexeme, blank};
-use super::super::lower::{line_of, lowercase};
+use super::super::lower::line_of;
 use super::super::{ddl, tokens, uncomputed};
 use super::builder::{Builder, RESULT};
 use super::calls::HAS_ROW;
@@ -90,7 +91,11 @@ impl Builder<'_> {
         };
         for operand in self.operands(value)? {
             let parts = uncomputed::name_parts(&operand);
-            let name = parts.iter().map(lowercase).collect::<Vec<_>>().join(".");
+            let name = parts
+                .iter()
+                .map(|part| stored_name(part, self.schema.engine))
+                .collect::<Vec<_>>()
+                .join(".");
             if !parts.is_empty() && !is_implied(&name) {
                 self.check_declared(&name).map_err(|refusal| refusal.at(line_of(&parts[0])))?;
             }

@@ -10,6 +10,7 @@ mod types;
 use faultline_kernel::text::Short;
 use sqlparser::ast;
 
+use super::identifier::stored_name;
 use super::lexer::{Lexeme, unreadable};
 use super::lower::{line_of, lowercase};
 use super::tree::Engine;
@@ -90,7 +91,7 @@ impl OperandWalk<'_> {
         let Some(name) = call.name.0.last().and_then(|part| part.as_ident()) else {
             return unmodelled(call);
         };
-        if !self.own.has(&lowercase(name)) {
+        if !self.own.has(&stored_name(name, self.engine)) {
             functions::check_call(&lowercase(name), count, self.engine)
                 .map_err(|refusal| refusal.at(line_of(name)))?;
         }

@@ -1,14 +1,20 @@
 //! InnoDB's reads: from the snapshot, or a walk along an index that locks what it meets.
+//!
+//! Rows lie only in indexes, so their order is open only where the plan is, or where MySQL sorts:
+//! - A tie in a sort is open, as its manual says in 10.2.1.19 "LIMIT Query Optimization".
+//! - A plain read without `ORDER BY` is open if two indexes that could serve it order its rows differently.
+//! - A locking scan that needs no sort follows the index that the model assumes for its locks. Another row would not fit them.
 
 use std::cmp::Ordering;
 
 use super::Mode;
 use crate::server::answer::Fault;
+use crate::server::choice::{Ranks, Taking};
 use crate::server::plan::{Plan, as_test};
 use crate::server::rows::{Row, Spot, row_at};
 use crate::server::run::{Attempt, Run, Stop, fail};
 use crate::server::select::{Purpose, Scan, Visit};
-use crate::tree::{Busy, Datum, Expr, Level, Op, Order, Refusal, Strength};
+use crate::tree::{Busy, Datum, Expr, Level, Op, Order, Refusal, Select, Strength, Type};
 
 /// The result of asking for an entry's lock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -49,6 +55,12 @@ fn uncertain_locks(what: &str, [en, zh]: Remedy) -> Stop {
     ))
 }
 
+/// Tells whether a query names no other columns than these.
+fn covers(columns: &[usize], query: &Select) -> bool {
+    let is_outside = &mut |part: &Expr| matches!(part, Expr::Column(nth) if !columns.contains(nth));
+    !query.expressions().iter().any(|expr| expr.any(is_outside))
+}
+
 impl<'a> Run<'a> {
     /// Returns the mode in which a scan locks; `None` for a read from the snapshot.
     fn mode_of(&self, purpose: Purpose) -> Option<Mode> {
@@ -84,27 +96,55 @@ impl<'a> Run<'a> {
         &mut self,
         scan: &Scan,
         visit: Visit<'_, 'a>,
-    ) -> Attempt<()> {
-        let limit = scan.limit.unwrap_or(usize::MAX);
-        let rows = match self.mode_of(scan.purpose) {
+    ) -> Attempt<Ranks> {
+        let (rows, is_settled) = match self.mode_of(scan.purpose) {
             Some(mode) => self.locking_scan(scan, mode, visit)?,
-            None => self.once(|run| {
-                let rows = run.visible(scan.table);
-                run.matching(rows, scan.filter)
-            })?,
+            None => {
+                let rows = self.once(|run| {
+                    let rows = run.visible(scan.table);
+                    run.matching(rows, scan.filter)
+                })?;
+                let is_settled = scan.order.is_empty()
+                    && (scan.seen.is_empty() || self.are_in_index_order(scan, &rows));
+                (rows, is_settled)
+            }
         };
-        let mut sorted = self.schema.ordered(rows, scan.order)?;
-        for _ in 0..limit {
-            let Some(row) = self.take_next(&mut sorted, scan.order, Some(scan.table))? else {
-                break;
-            };
-            visit(self, row)?;
-        }
-        Ok(())
+        // A read that sorts has locked all rows by now.
+        let taking = scan.taking(matches!(scan.purpose, Purpose::Write(_)));
+        let taking = if is_settled { Taking { seen: Some(&[]), ..taking } } else { taking };
+        let sorted = self.schema.ordered(rows, scan.order)?;
+        let ranks =
+            self.take_rows(sorted, taking, &mut |run, row| visit(run, row).map(|()| true))?;
+        Ok(if is_settled { Ranks::new() } else { ranks })
     }
 
-    /// Locks and visits rows. Returns those that cannot be visited until all are found.
-    fn locking_scan(&mut self, scan: &Scan, mode: Mode, visit: Visit<'_, 'a>) -> Attempt<Vec<Row>> {
+    /// Tells whether rows are in the order of every index that could find them, or that has all columns of their query.
+    fn are_in_index_order(&self, scan: &Scan, rows: &[Row]) -> bool {
+        let (table, Purpose::Read(query)) = (&self.schema.tables[scan.table], scan.purpose) else {
+            return false;
+        };
+        table.indexes.iter().enumerate().all(|(nth, index)| {
+            let columns = [&index.columns, table.key()].concat();
+            let may_serve = nth == 0
+                || scan.filter.any(&mut |part| *part == Expr::Column(columns[0]))
+                || covers(&columns, query);
+            let ascends = |[first, second]: &[Row; 2]| {
+                columns.iter().find(|&&nth| first[nth] != second[nth]).is_some_and(|&nth| {
+                    !matches!(table.columns[nth].of_type, Type::Enum(_))
+                        && self.schema.compare(&first[nth], &second[nth]).is_ok_and(Ordering::is_lt)
+                })
+            };
+            !may_serve || rows.array_windows().all(ascends)
+        })
+    }
+
+    /// Locks and visits rows. Returns those that cannot be visited until all are found, and whether they are in order.
+    fn locking_scan(
+        &mut self,
+        scan: &Scan,
+        mode: Mode,
+        visit: Visit<'_, 'a>,
+    ) -> Attempt<(Vec<Row>, bool)> {
         let table = &self.schema.tables[scan.table];
         let mut plan = Plan::new(self.schema, scan.table, scan.filter)?;
         self.refuse_uncertain(scan, &plan)?;
@@ -117,13 +157,8 @@ impl<'a> Run<'a> {
             plan.prefixes.reverse();
         }
         let is_in_order = scan.order.is_empty() || by_prefix || within_prefix;
-        let is_outside =
-            &mut |part: &Expr| matches!(part, Expr::Column(it) if !columns.contains(it));
         let (is_covered, moves_entries) = match scan.purpose {
-            Purpose::Read(query) => (
-                mode == Mode::Shared && !query.expressions().iter().any(|it| it.any(is_outside)),
-                false,
-            ),
+            Purpose::Read(query) => (mode == Mode::Shared && covers(&columns, query), false),
             Purpose::Write(set) => (false, set.iter().any(|(column, _)| columns.contains(column))),
         };
         let descends = within_prefix && is_reversed && !plan.is_exact;
@@ -139,7 +174,7 @@ impl<'a> Run<'a> {
                 Ok(())
             })?;
         }
-        Ok(later)
+        Ok((later, is_in_order))
     }
 
     /// Refuses a subquery that MySQL runs only once it has locked a row; the model would run it before.

@@ -11,7 +11,9 @@ use litemap::LiteMap;
 pub(super) use serializable::Dependencies;
 use serializable::Mark;
 
+use super::Session;
 use super::answer::Fault;
+use super::choice::{Ranks, Taking};
 use super::plan::Plan;
 use super::rows::{Row, Spot, add, overlaid, row_at};
 use super::run::{Attempt, Run, Stop, Wait, Wanted, fail};
@@ -54,28 +56,33 @@ impl Overtaken {
 }
 
 impl<'a> Run<'a> {
-    pub(super) fn scan_postgres(&mut self, scan: &Scan, visit: Visit<'_, 'a>) -> Attempt<()> {
+    pub(super) fn scan_postgres(&mut self, scan: &Scan, visit: Visit<'_, 'a>) -> Attempt<Ranks> {
         let (schema, table) = (self.schema, scan.table);
         let found = self.once(|run| run.read(table, scan.filter))?;
-        let mut left = scan.limit.unwrap_or(usize::MAX);
-        let mut sorted = schema.ordered(found, scan.order)?;
-        while let Some(row) = self.take_next(&mut sorted, scan.order, Some(table))? {
+        let taking = match scan.purpose {
+            Purpose::Read(query) if query.busy == Busy::SkipLocked => {
+                Taking { skips: query.lock, ..scan.taking(true) }
+            }
+            Purpose::Read(query) => scan.taking(query.lock.is_some()),
+            Purpose::Write(_) => scan.taking(true),
+        };
+        self.take_rows(schema.ordered(found, scan.order)?, taking, &mut |run, row| {
             let (strength, busy) = match scan.purpose {
                 Purpose::Read(query) => (query.lock, query.busy),
                 Purpose::Write([]) => (Some(Strength::Update), Busy::Wait),
                 // A trigger gets the locked row. The lock goes by the columns that the statement names.
                 Purpose::Write(set) if schema.tables[table].has_update_trigger => {
                     let is_set = |column: usize| set.iter().any(|(named, _)| *named == column);
-                    (Some(self.strength_to_change(table, &is_set)), Busy::Wait)
+                    (Some(run.strength_to_change(table, &is_set)), Busy::Wait)
                 }
                 // The constraints are tested on the snapshot's version, before any wait.
                 Purpose::Write(set) => {
-                    let new = self.checked(table, &self.assigned(table, &row, set, &[])?)?;
-                    (Some(self.strength_to_update(table, &row, &new)), Busy::Wait)
+                    let new = run.checked(table, &run.assigned(table, &row, set, &[])?)?;
+                    (Some(run.strength_to_update(table, &row, &new)), Busy::Wait)
                 }
             };
-            let (key, own) = (schema.key(table, &row), self.own());
-            let has_vanished = own.overtaken.vanished.contains(&key) && self.is_foreign(&key, &row);
+            let (key, own) = (schema.key(table, &row), run.own());
+            let has_vanished = own.overtaken.vanished.contains(&key) && run.is_foreign(&key, &row);
             // A locking read reports this as an update.
             if has_vanished
                 && own.level != Level::ReadCommitted
@@ -84,20 +91,20 @@ impl<'a> Run<'a> {
                 return fail(Fault::ConcurrentDelete, "");
             }
             let row = match strength {
-                Some(strength) => self.once(|run| run.lock_found(table, row, strength, busy))?,
+                Some(strength) => run.once(|run| run.lock_found(table, row, strength, busy))?,
                 None => Some(row),
             };
-            if let Some(row) = row
-                && schema.holds(scan.filter, &row)?
-            {
-                visit(self, row)?;
-                left -= 1;
-                if left == 0 {
-                    break;
-                }
+            match row {
+                Some(row) if schema.holds(scan.filter, &row)? => visit(run, row).map(|()| true),
+                _ => Ok(false),
             }
-        }
-        Ok(())
+        })
+    }
+
+    /// Tells whether `SKIP LOCKED` is sure to pass over a row of the snapshot.
+    pub(super) fn is_skipped(&self, table: usize, row: &[Datum], strength: Strength) -> bool {
+        let key = self.schema.key(table, row);
+        !self.own().overtaken.written.contains_key(&key) && !self.holders(&key, strength).is_empty()
     }
 
     fn read(&mut self, table: usize, filter: &Expr) -> Attempt<Vec<Row>> {
@@ -175,13 +182,19 @@ impl<'a> Run<'a> {
         }
     }
 
-    fn lock_row(&mut self, key: &Spot, strength: Strength) -> Attempt<()> {
+    /// Lists the other sessions whose locks on a row exclude this one.
+    fn holders(&self, key: &Spot, strength: Strength) -> Vec<Session> {
         let mut holders = Vec::new();
         for other in self.server.open.iter().filter(|other| other.session != self.session) {
             if other.work.row_locks.get(key).is_some_and(|&held| conflict(held, strength)) {
                 holders.push(other.session);
             }
         }
+        holders
+    }
+
+    fn lock_row(&mut self, key: &Spot, strength: Strength) -> Attempt<()> {
+        let holders = self.holders(key, strength);
         if !holders.is_empty() {
             return Err(Stop::Wait(Wait { wanted: Wanted::Row(key.clone()), holders }));
         }

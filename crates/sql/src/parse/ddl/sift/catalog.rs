@@ -1,6 +1,7 @@
 //! Sorts the statements of a setup by what they are about.
 
 use super::draft::{Constraint, Draft};
+use super::identifier::in_other_case;
 use super::lexer::{Class, Lexeme, after, spelled, unreadable};
 use super::lower::{defined_twice, find_table, no_table};
 use super::phrase::{
@@ -9,7 +10,7 @@ use super::phrase::{
 };
 use super::rows::Write;
 use super::sequence::Sequences;
-use super::taken::{Taken, stored_name};
+use super::taken::Taken;
 use super::tree::{Engine, Refusal};
 
 const HOUSEKEEPING: &str = "GRANT|REVOKE|COMMENT ON|LOCK TABLES|UNLOCK TABLES|ANALYZE|VACUUM|FLUSH|SHOW|DESCRIBE|DESC|USE|\
@@ -160,7 +161,9 @@ impl<'l> Catalog<'l> {
         if self.is_elsewhere(name) && is_idle {
             self.housekeeping.push(name.to_owned());
         } else if table.is_none() {
-            self.refusals.push(no_table(name).at(statement[0].line));
+            let known = self.tables.iter().map(|table| table.name.as_str());
+            let refusal = in_other_case(name, known).unwrap_or_else(|| no_table(name));
+            self.refusals.push(refusal.at(statement[0].line));
         }
         table
     }
@@ -389,7 +392,7 @@ impl<'l> Catalog<'l> {
             let is_there =
                 draft.constraints.iter().any(|known| words(known.name.as_slice()) == [own]);
             let taken = match name.as_ref().filter(|_| has(statement, "IF NOT EXISTS")) {
-                Some(name) if !self.is_mysql => self.taken(&stored_name(name), &draft.name),
+                Some(_) if !self.is_mysql => self.taken(unqualified(own), &draft.name),
                 Some(_) if is_there => Taken::Yes,
                 _ => Taken::No,
             };

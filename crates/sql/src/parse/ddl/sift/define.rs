@@ -4,9 +4,10 @@ use sqlparser::ast;
 
 use super::catalog::not_modelled;
 use super::draft::{Constraint, Field};
+use super::identifier::exactly;
 use super::lexer::{Class, Lexeme, after, spelled};
 use super::lower::{Lower, Names, no_table};
-use super::phrase::{Phrase, begins, compose, first_group, has, like, name, words};
+use super::phrase::{Phrase, begins, compose, first_group, has, like, name, word, words};
 use super::respell::without_idle_clauses;
 use super::rows::stored;
 use super::sequence::is_sequenced;
@@ -321,7 +322,7 @@ impl Sieve<'_> {
         | ast::TableConstraint::ForeignKey(ast::ForeignKeyConstraint { name: label, .. })
         | ast::TableConstraint::Index(ast::IndexConstraint { name: label, .. }) = &mut constraint
         {
-            *label = name.map(|name| ast::Ident::new(&name.text));
+            *label = name.and_then(word).map(|name| exactly(&name));
         }
         self.definitions.constrain(place, &constraint)
     }

@@ -212,7 +212,7 @@ impl Draft<'_> {
     /// Removes the constraint of a name, if there is exactly one.
     pub(super) fn drop_constraint(&mut self, label: &str) -> bool {
         let is_named = |constraint: &Constraint| {
-            constraint.name.as_ref().is_some_and(|name| name.text.eq_ignore_ascii_case(label))
+            constraint.name.as_ref().and_then(word).as_deref() == Some(label)
         };
         let is_one = self.constraints.iter().filter(|constraint| is_named(constraint)).count() == 1;
         self.constraints.retain(|constraint| !(is_one && is_named(constraint)));

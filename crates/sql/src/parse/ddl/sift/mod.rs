@@ -40,7 +40,7 @@ use usage::Usage;
 
 use super::super::findings::Findings;
 use super::super::routine::Routines;
-use super::super::{Read, dump, lexer, lower, tokens, tree};
+use super::super::{Read, dump, identifier, lexer, lower, tokens, tree};
 use super::{Definitions, misplaced, recipe};
 
 struct Sieve<'s> {

@@ -3,7 +3,7 @@
 use super::Read;
 use super::catalog::Catalog;
 use super::draft::Field;
-use super::lexer::{Class, Lexeme};
+use super::lexer::{self, Class, Lexeme};
 use super::phrase::{begins, behind, group, has, items, name, number, unqualified, words};
 use super::tree::{Refusal, Serial};
 
@@ -37,13 +37,13 @@ fn next_of(options: &[Lexeme]) -> Option<Next> {
 /// Reads `'name'` or `pg_get_serial_sequence('table', 'column')`.
 fn quoted_name(lexemes: &[Lexeme]) -> Option<String> {
     let texts = lexemes.iter().filter(|lexeme| lexeme.class == Class::Text);
-    let parts: Vec<String> = texts.map(|text| text.text.replace('"', "").to_lowercase()).collect();
-    let name = match &parts[..] {
-        [name] => name.clone(),
-        [table, column] => format!("{table}_{column}_seq"),
-        _ => return None,
-    };
-    Some(name.trim_start_matches("public.").to_owned())
+    let inner = |text: &Lexeme| Some(name(&lexer::lexemes(&text.text, text.engine).ok()?)?.0);
+    match texts.collect::<Vec<_>>()[..] {
+        [sequence] => inner(sequence),
+        // The column is no identifier here, so it keeps its case.
+        [table, column] => Some(format!("{}_{}_seq", inner(table)?, column.text)),
+        _ => None,
+    }
 }
 
 impl Sequences {

@@ -6,10 +6,11 @@ use super::super::super::stores::stores;
 use super::super::super::uncomputed::{self, SetupNames, TypeFamily, name_parts};
 use super::catalog::Catalog;
 use super::draft::{Constraint, Draft, Field};
+use super::identifier::stored_name;
 use super::lexer::{Class, Lexeme, after, is_any, is_phrase, unexpected};
-use super::lower::{line_of, lowercase, no_column};
+use super::lower::{line_of, no_column};
 use super::phrase::{
-    after_any, begins, behind, compose, first_group, group, has, items, outside, skip,
+    after_any, begins, behind, compose, first_group, group, has, items, outside, skip, word,
 };
 use super::respell::without_idle_clauses;
 use super::tree::Engine;
@@ -36,8 +37,11 @@ pub(in crate::parse) fn slips(
         }
     }
     for trigger in catalog.triggers().filter(|on| is_checked(on.table)) {
+        let draft = &catalog.tables[trigger.table];
+        for column in trigger.listed_columns() {
+            findings.take(field(draft, &column), trigger.line);
+        }
         for (column, value) in trigger.assignments(catalog).unwrap_or_default() {
-            let draft = &catalog.tables[trigger.table];
             findings.take(check.stored(draft, &column, &value, "new old"), trigger.line);
         }
     }
@@ -105,7 +109,7 @@ impl SlipCheck<'_> {
             |name: &str| rows.split(' ').chain(draft.name.split('.')).any(|row| row == name);
         for operand in uncomputed::operands(value, self.engine, &self.own)? {
             for part in name_parts(&operand) {
-                let name = lowercase(part);
+                let name = stored_name(part, self.engine);
                 let is_of_trigger = !rows.is_empty() && name.starts_with("tg_");
                 if !is_row(&name) && !is_of_trigger {
                     field(draft, &name).map_err(|refusal| refusal.at(line_of(part)))?;
@@ -178,7 +182,7 @@ impl SlipCheck<'_> {
         match &part[..outside(part).skip(1).find(is_end).unwrap_or(part.len())] {
             // MySQL can index the first letters of a column.
             [name] | [name, _, Lexeme { class: Class::Number, .. }, _] => {
-                field(draft, &name.text.to_lowercase()).map(drop)
+                field(draft, word(name).as_ref().unwrap_or(&name.text)).map(drop)
             }
             value => self.value(draft, value, ""),
         }

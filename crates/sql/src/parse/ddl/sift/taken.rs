@@ -2,25 +2,16 @@
 
 use super::catalog::Catalog;
 use super::draft::{Constraint, Draft};
-use super::lexer::{Class, Lexeme};
-use super::phrase::{begins, first_group, has, items, unqualified, words};
+use super::identifier::MAX_NAME_BYTES;
+use super::lexer::Lexeme;
+use super::phrase::{begins, first_group, has, items, unqualified, word, words};
 use super::tree::Refusal;
-
-/// The length to which PostgreSQL cuts a name.
-const MAX_NAME_BYTES: usize = 63;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Taken {
     No,
     Perhaps,
     Yes,
-}
-
-/// Returns a name as PostgreSQL stores it.
-pub(super) fn stored_name(name: &Lexeme) -> String {
-    let text = if name.class == Class::Word { name.text.to_lowercase() } else { name.text.clone() };
-    let fits = |(start, letter): &(usize, char)| start + letter.len_utf8() <= MAX_NAME_BYTES;
-    text.char_indices().take_while(fits).map(|(_, letter)| letter).collect()
 }
 
 /// Returns the schema of a name with its dot, or nothing for `public`.
@@ -30,7 +21,7 @@ fn schema_of(name: &str) -> &str {
 
 /// Compares `name` with the one that the server makes up, and may shorten or number. An expression has no `columns`.
 fn made_up(name: &str, table: &str, columns: Option<Vec<String>>, suffix: &str) -> Taken {
-    let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_lowercase();
+    let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
     let whole =
         columns.map(|columns| [vec![table.to_owned()], columns].concat().join("_") + suffix);
     let is_like = match whole {
@@ -48,7 +39,7 @@ impl Constraint {
         let columns = is_plain.then(|| words(&parts.concat()));
         match &self.name {
             _ if begins(&self.body, "CHECK|FOREIGN") => Taken::No,
-            Some(own) if stored_name(own) == name => Taken::Yes,
+            Some(own) if word(own).as_deref() == Some(name) => Taken::Yes,
             Some(_) => Taken::No,
             None if begins(&self.body, "PRIMARY") => {
                 made_up(name, table, Some(Vec::new()), "_pkey")
@@ -67,7 +58,7 @@ impl Draft<'_> {
         serials
             .map(|field| made_up(name, table, Some(vec![field.name.text.clone()]), "_seq"))
             .chain(self.constraints.iter().map(|constraint| constraint.takes(table, name)))
-            .fold(if name.to_lowercase() == table { Taken::Yes } else { Taken::No }, Taken::max)
+            .fold(if name == table { Taken::Yes } else { Taken::No }, Taken::max)
     }
 }
 
@@ -98,7 +89,7 @@ impl Catalog<'_> {
     /// Tells whether `name` is taken in the schema of `neighbour`.
     pub(super) fn taken(&self, name: &str, neighbour: &str) -> Taken {
         let schema = schema_of(neighbour);
-        if self.relations.contains(&format!("{schema}{}", name.to_lowercase())) {
+        if self.relations.contains(&format!("{schema}{name}")) {
             return Taken::Yes;
         }
         let tables = self.tables.iter().enumerate();

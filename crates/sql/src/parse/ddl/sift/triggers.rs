@@ -10,7 +10,6 @@ use super::lexer::{self, Class, Lexeme, after, is_any, is_phrase};
 use super::phrase::{
     after_any, begins, behind, compose, group, has, items, name, skip, unqualified, word, words,
 };
-use super::taken::stored_name;
 use super::tree::Engine;
 use super::unread::Columns;
 use super::usage::Usage;
@@ -30,6 +29,8 @@ pub(in crate::parse) struct Trigger<'l> {
     action: &'l [Lexeme],
     /// The lines of the setup in which it is in force. The last range reaches the calls, unless the setup drops it.
     lines: Vec<Range<u32>>,
+    /// The columns of which an update must set one to fire it; `None` for any.
+    watched: Option<Vec<String>>,
 }
 
 /// Lists the row triggers that can matter to the statements in `used`.
@@ -55,7 +56,38 @@ pub(in crate::parse) fn running_triggers<'l>(
 
 impl<'l> Catalog<'l> {
     pub(super) fn triggers(&self) -> impl Iterator<Item = Trigger<'l>> {
-        self.code.iter().filter_map(|code| Trigger::of(code, self))
+        let all = || self.code.iter().filter_map(|code| Trigger::of(code, self));
+        all().map(move |mut trigger| {
+            let has_before = || {
+                all().any(|other| {
+                    other.table == trigger.table
+                        && other.is_before()
+                        && other.is_for("UPDATE")
+                        && other.for_each_row().is_some()
+                        && other.is_in_force(None)
+                })
+            };
+            // PostgreSQL also updates each generated column whose inputs are set. A `BEFORE` trigger could set any.
+            let inputs =
+                self.inputs_of(trigger.table, trigger.watched.as_deref().unwrap_or_default());
+            if !inputs.is_empty() {
+                trigger.watched = trigger
+                    .watched
+                    .clone()
+                    .filter(|_| !has_before())
+                    .map(|own| [own, inputs].concat());
+            }
+            trigger
+        })
+    }
+
+    /// Lists the words in the expressions of those `columns` that are generated.
+    fn inputs_of(&self, table: usize, columns: &[String]) -> Vec<String> {
+        let fields =
+            self.tables[table].fields.iter().filter(|field| columns.contains(&field.name.text));
+        let expressions =
+            fields.filter_map(|field| field.option("GENERATED ALWAYS AS").and_then(group));
+        expressions.flat_map(|(expression, _)| words(expression)).collect()
     }
 }
 
@@ -90,7 +122,7 @@ impl<'l> Trigger<'l> {
                 || begins(event, "UPDATE OF")
         };
         let mut trigger = Trigger {
-            name: stored_name(&statement[statement.len() - rest.len() - 1]),
+            name: word(&statement[statement.len() - rest.len() - 1])?,
             table: *table,
             table_name: catalog.tables[*table].name.clone(),
             statement,
@@ -99,6 +131,7 @@ impl<'l> Trigger<'l> {
             target: &rest[on + 1..rest.len() - action.len()],
             action,
             lines: Vec::new(),
+            watched: behind(events, "UPDATE OF").map(words),
         };
         trigger.lines = trigger.lifetime(catalog);
         (code.title.starts_with("CREATE TRIGGER") && kinds.all(is_event)).then_some(trigger)
@@ -124,8 +157,7 @@ impl<'l> Trigger<'l> {
                 (exists, is_taken) = (false, false);
             } else if begins(statement, "CREATE") {
                 let created = behind(statement, "TRIGGER").and_then(name);
-                is_taken |= created
-                    .is_some_and(|(it, _)| unqualified(&it).eq_ignore_ascii_case(&self.name));
+                is_taken |= created.is_some_and(|(it, _)| unqualified(&it) == self.name);
             }
         }
         let end = catalog.statements.last().map_or(0, |last| last[0].line + 1);
@@ -138,7 +170,7 @@ impl<'l> Trigger<'l> {
         let named = |start| after_any(statement, start).and_then(name);
         let is_own = |(dropped, rest): (String, &[Lexeme])| {
             let table = behind(rest, "ON").and_then(name).map(|(table, _)| catalog.table(&table));
-            unqualified(&dropped).eq_ignore_ascii_case(&self.name)
+            unqualified(&dropped) == self.name
                 && table.is_none_or(|table| table == Some(self.table))
         };
         let is_own_function = |(dropped, rest): (String, &[Lexeme])| {
@@ -166,10 +198,20 @@ impl<'l> Trigger<'l> {
         begins(self.events, "BEFORE")
     }
 
+    /// Lists the columns after `UPDATE OF`.
+    pub(super) fn listed_columns(&self) -> Vec<String> {
+        words(
+            behind(self.events, "UPDATE OF")
+                .unwrap_or_default()
+                .split(|word| word.is("OR"))
+                .next()
+                .unwrap_or_default(),
+        )
+    }
+
     /// Tells whether an update that sets a column can fire it.
     pub(in crate::parse) fn watches(&self, column: &str) -> bool {
-        behind(self.events, "UPDATE OF")
-            .is_none_or(|all| words(all).iter().any(|own| own == column))
+        self.watched.as_ref().is_none_or(|all| all.iter().any(|own| own == column))
     }
 
     pub(in crate::parse) fn table_as_written(&self) -> &'l [Lexeme] {
@@ -197,7 +239,8 @@ impl<'l> Trigger<'l> {
     /// Returns the trigger that MySQL's `FOLLOWS` or `PRECEDES` names, and whether it is the former.
     pub(in crate::parse) fn neighbour(&self) -> Option<(String, bool)> {
         let [order, other, ..] = self.for_each_row()? else { return None };
-        is_any(order, "FOLLOWS PRECEDES").then(|| (stored_name(other), order.is("FOLLOWS")))
+        let name = word(other).unwrap_or_else(|| other.text.to_lowercase());
+        is_any(order, "FOLLOWS PRECEDES").then(|| (name, order.is("FOLLOWS")))
     }
 
     /// Returns the statement that a trigger of MySQL runs.
@@ -284,7 +327,10 @@ impl<'l> Trigger<'l> {
             }
             None if function == "moddatetime" => {
                 let column = arguments.first()?;
-                Some(vec![(column.text.to_lowercase(), compose(column, "now()", &[]))])
+                Some(vec![(
+                    word(column).unwrap_or_else(|| column.text.clone()),
+                    compose(column, "now()", &[]),
+                )])
             }
             None => None,
         }

@@ -177,7 +177,7 @@ impl Catalog<'_> {
             let says = |name: &str| {
                 let mut parts = unqualified(name)
                     .split(|letter: char| !letter.is_alphanumeric() && letter != '_');
-                parts.all(|part| part.is_empty() || said.iter().any(|word| word == part))
+                parts.all(|part| part.is_empty() || said.contains(&part.to_lowercase()))
             };
             let is_dynamic = said.windows(2).any(|pair| {
                 pair[0] == "execute" && !["function", "procedure", "on"].contains(&pair[1].as_str())
@@ -219,7 +219,7 @@ impl Catalog<'_> {
         let calls =
             phrase.windows(2).filter(|pair| pair[1].is("(") && pair[0].class != Class::Sign);
         let mut own = calls.filter(|pair| {
-            let called = Runs::Named(pair[0].text.to_lowercase());
+            let called = Runs::Named(word(&pair[0]).unwrap_or_default());
             self.code.iter().any(|code| code.runs == called)
         });
         own.find_map(|pair| Some((&pair[0], self.reached(&pair[..1], usages)?)))
