@@ -34,6 +34,7 @@ mod sql_snapshot;
 mod sql_stored;
 mod sql_transcript;
 mod sql_unknown;
+mod sql_witness;
 #[cfg(target_os = "linux")]
 mod terminal;
 mod transfer;

@@ -76,20 +76,21 @@ pub mod spelling;
 mod tree;
 mod typed;
 
-pub use client::{Call, Ending, Next};
+pub use client::{Call, Ending, Finding, Next, Outcome};
 pub use client::{Check, Lookup, Trail};
 pub use parse::Marked;
 pub use parse::{Kind, Operation, operations};
 pub use parse::{read, read_setup, read_statement};
-pub use serial::{Anomaly, SerialOrders};
+pub use serial::{Anomaly, Endings, OtherResult, SerialOrders};
 pub use server::{
     Abort, Answer, Candidate, Failure, OtherLock, RowView, Server, Session, TableView,
 };
 pub use server::{
-    Committed, Executed, Race, RaceKind, RuleInputs, SqlHistory, Unhashed, UnobservedIds,
+    Committed, Executed, Race, RaceKind, Reach, RuleInputs, SqlHistory, Unhashed, UnobservedIds,
 };
 pub use tree::{
-    Datum, Decimal, Engine, Level, MAX_CALLS, MAX_ROWS, MAX_SQL_BYTES, Never, Recipe, Refusal, Sql,
+    Contention, Datum, Decimal, Engine, Level, MAX_CALLS, MAX_ROWS, MAX_SQL_BYTES, Never, Recipe,
+    Refusal, Sql,
 };
 pub use typed::{
     Change, Condition, Database, Isolation, Locking, Replies, Reply, SqlError, Statement, Table,

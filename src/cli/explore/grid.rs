@@ -117,6 +117,7 @@ impl WarningReport {
             Warning::UntestedRule { line, .. } => ("untested_rule", Some(line), None),
             Warning::FailingCall(call) => ("failing_call", None, Some(call)),
             Warning::IdleCall(call) => ("idle_call", None, Some(call)),
+            Warning::UncomparedCall(call) => ("uncompared_call", None, Some(call)),
             Warning::IdleWrite { line, call, .. } => ("idle_write", Some(line), call),
             Warning::Error { line, alone: true, .. } => ("error_alone", Some(line), None),
             Warning::Error { line, .. } => ("error", Some(line), None),

@@ -263,7 +263,7 @@ impl ExploreReport {
         })
     }
 
-    /// Changes the verdict `holds` to `not_tested` if the SQL has `gaps`: missing logic, or a rule that nothing tests.
+    /// Changes the verdict `holds` to `not_tested` if the SQL has `gaps`: missing logic, or a rule or a call that nothing tests.
     pub(super) fn unless_untested(self, gaps: &[Warning]) -> ExploreReport {
         if self.verdict != "holds" || gaps.is_empty() {
             return self;

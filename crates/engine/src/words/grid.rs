@@ -3,7 +3,7 @@
 use faultline_kernel::text::fill;
 use faultline_protocols::ledger::Law;
 use faultline_protocols::settings::Switch;
-use faultline_protocols::wallet::coverage::Warning;
+use faultline_protocols::wallet::coverage::{Reach, Warning};
 use faultline_protocols::wallet::{ENGINE, ISOLATION, Refusal};
 
 use crate::own_code::grid::{
@@ -20,6 +20,10 @@ const UNTESTED_RULE: Text = Text::new(
     "Not tested: no call changes what a “never” query reads, so it could not find a row.",
     "未测到：没有任何调用改动过 never 查询读取的数据，它不可能查到行。",
 );
+const IDLE_CALL: Text = Text::new(
+    "Not tested: a call fails or changes nothing in every order, so its race was never run.",
+    "未测到：有调用在每种顺序下都报错或没有任何改动，它的竞态根本没有发生。",
+);
 const LINE: Text = Text::new("Line {}: {}", "第 {} 行：{}");
 const RETRY: Text = Text::new(
     "Where a call can fail, its open transaction is rolled back, and its earlier commits stay. The application has to run that transaction again, or report the error.",
@@ -27,8 +31,8 @@ const RETRY: Text = Text::new(
 );
 const SERIAL: Law = Law::A_SERIAL_ORDER_GIVES_THE_RESULT;
 const SERIAL_ONLY: Text = Text::new(
-    "Comparing with serial orders cannot see what a call only reads, or a bug that needs no race. For a rule about the rows, add a “never” query.",
-    "与串行顺序比较，有两类问题查不出来：一是调用读到了错误的值，但没有写入数据库；二是没有并发也会出现的 bug。要检查数据本身的规则，请加一条 never 查询。",
+    "Comparing with serial orders cannot see what a call that writes returns, or a bug that needs no race. For a rule about the rows, add a “never” query.",
+    "与串行顺序比较，有两类问题查不出来：一是有写入的调用返回了错误的值；二是没有并发也会出现的 bug。要检查数据本身的规则，请加一条 never 查询。",
 );
 const THESE_VALUES: Text = Text::new(
     "Each verdict holds for these rows and these calls’ values. Others may still race.",
@@ -218,7 +222,14 @@ fn reason_of(lang: Lang, cell: &Cell) -> Option<String> {
 
 /// Says why a search that has found nothing has proved nothing, given the `warnings` about its SQL.
 pub fn not_tested(lang: Lang, warnings: &[Warning]) -> &'static str {
-    if warnings.iter().any(Warning::is_about_logic) { LACKS_LOGIC } else { UNTESTED_RULE }.say(lang)
+    let text = if warnings.iter().any(Warning::is_about_logic) {
+        LACKS_LOGIC
+    } else if warnings.iter().any(Warning::is_about_call) {
+        IDLE_CALL
+    } else {
+        UNTESTED_RULE
+    };
+    text.say(lang)
 }
 
 /// Says that the calls break a rule without any race, and in which order.
@@ -306,20 +317,34 @@ pub fn warning(lang: Lang, warning: &Warning) -> String {
             "第 {} 行：每次调用写入的都是日志里的同一个数，这可能掩盖丢失更新。请写出它的算式，例如“:balance - 80”。如果它确实是常量，请把这条语句改写成普通 SQL。",
             &[line],
         ),
-        Warning::UntestedRule { line, name } => say(
+        Warning::UntestedRule { line, name, reach: Reach::OtherRows } => say(
+            "Line {}: the calls change only rows that “{}” does not select, so that rule was not tested. Make the ids and \
+             values in its conditions agree with the setup and the arguments.",
+            "第 {} 行：调用改动的行都不在“{}”的查询范围内，所以这条规则没有测到。请让查询条件里的 ID 和取值与初始数据、调用参数一致。",
+            &[line, name],
+        ),
+        Warning::UntestedRule { line, name, .. } => say(
             "Line {}: no order commits a change to the columns that “{}” reads, so that rule was not tested. Check the \
              rows of the setup and the arguments, and that the query names the right columns.",
             "第 {} 行：在所有顺序下，“{}”读取的列都没有被改动过，所以这条规则没有测到。请检查初始数据、调用参数，以及查询里的列是否写对。",
             &[line, name],
         ),
         Warning::FailingCall(call) => say(
-            "Call {} ends with an error in every order.",
-            "第 {} 次调用在每种顺序下都会报错。",
+            "Call {} ends with an error in every order. Correct its arguments or the setup. If it is meant to fail, end its \
+             “-- run:” line with the word “declined”.",
+            "第 {} 次调用在每种顺序下都会报错。请修改它的参数或初始数据。如果它本来就该失败，请在它的“-- run:”行末尾加上 declined。",
             &[call],
         ),
         Warning::IdleCall(call) => say(
-            "Call {} never changes a row. If it should, check its arguments.",
-            "第 {} 次调用从未改动任何行。如果它本该改动，请检查它的参数。",
+            "Call {} never changes a row. Correct its arguments or the setup. If it is meant to be declined, end its \
+             “-- run:” line with the word “declined”.",
+            "第 {} 次调用从未改动任何行。请修改它的参数或初始数据。如果它本来就该被拒绝，请在它的“-- run:”行末尾加上 declined。",
+            &[call],
+        ),
+        Warning::UncomparedCall(call) => say(
+            "Call {} only reads, and returns nothing that can be compared with a serial order. To check what it reads, \
+             have it return plain values, as in “SELECT :a + :b”.",
+            "第 {} 次调用只读不写，也没有可与串行顺序比较的返回值。要检查它读到的数据，请让它直接返回这些值，例如“SELECT :a + :b”。",
             &[call],
         ),
         Warning::IdleWrite { line, keyword, call: None } => say(

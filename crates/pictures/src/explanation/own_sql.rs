@@ -6,7 +6,7 @@ use faultline_kernel::NodeId;
 use faultline_kernel::text::{Short, fill};
 use faultline_protocols::ledger::Law;
 use faultline_protocols::wallet::found;
-use faultline_protocols::wallet::transcript::{Committed, Executed, Race, RaceKind};
+use faultline_protocols::wallet::transcript::{Committed, Executed, Finding, Race, RaceKind};
 
 use super::culprit::{Culprit, CulpritSource};
 use super::damage::Damage;
@@ -17,26 +17,26 @@ use crate::key_moments::KeyKind;
 /// The most rows that the sentence about a commit lists.
 const MOST_ROWS: usize = 2;
 
-/// The name and the headline of an anomaly. `{0}` is the line of the read, `{1}` its result, and `{2}` the other line.
+/// The name and the headline of an anomaly. `{0}` is the line of the read, `{1}` what it finds, and `{2}` the other line.
 fn words(kind: RaceKind) -> (Text, Text) {
     let (name, zh_name, en, zh) = match kind {
         RaceKind::LostUpdate => (
             "lost update",
             "丢失更新",
-            "Line {0} reads {1}, and line {2} writes over what another call has committed since",
-            "第 {0} 行读到{1}，第 {2} 行据此写回，覆盖了另一个调用在此期间提交的修改",
+            "Line {0} {1}, and line {2} writes over what another call has committed since",
+            "第 {0} 行{1}，第 {2} 行据此写回，覆盖了另一个调用在此期间提交的修改",
         ),
         RaceKind::CheckThenAct => (
             "check-then-act race",
             "先查后写的竞态",
-            "Line {0} reads {1}, and line {2} acts on that although another call has changed the row",
-            "第 {0} 行读到{1}；另一个调用已经改了这一行，第 {2} 行却仍按旧值执行",
+            "Line {0} {1}, and line {2} acts on that although another call has changed the row",
+            "第 {0} 行{1}；另一个调用已经改了这一行，第 {2} 行却仍按旧值执行",
         ),
         RaceKind::WriteSkew => (
             "write skew",
             "写偏斜",
-            "Line {0} reads {1}. Another call changes that, but line {2} writes other rows, so nothing stops it",
-            "第 {0} 行读到{1}。另一个调用改变了这个结果，但第 {2} 行写的是别的行，没有冲突拦住它",
+            "Line {0} {1}. Another call changes that, but line {2} writes other rows, so nothing stops it",
+            "第 {0} 行{1}。另一个调用改变了这个结果，但第 {2} 行写的是别的行，没有冲突拦住它",
         ),
         RaceKind::UncheckedRowCount => (
             "unchecked row count",
@@ -55,8 +55,8 @@ const ONE_STATEMENT: Text = Text::new(
 const EARLY_UNLOCK: (Text, Text) = (
     Text::new("unlock before commit", "先解锁后提交"),
     Text::new(
-        "Line {2} releases the lock before the commit, so line {0} of the next call still reads {1}",
-        "第 {2} 行在提交之前就释放了锁，下一个调用在第 {0} 行读到的仍是{1}",
+        "Line {2} releases the lock before the commit, so line {0} of the next call still {1}",
+        "第 {2} 行在提交之前就释放了锁，下一个调用在第 {0} 行仍然{1}",
     ),
 );
 
@@ -142,7 +142,7 @@ fn tell_race(facts: &RunFacts<'_>, outline: &mut Outline<'_>, race: &Race) {
             "{} 执行“{}”：影响 0 行",
         );
     } else if !race.read.sql.writes() {
-        tell(&race.read, KeyKind::Premise, "{0} reads {2}", "{0} 读到{2}");
+        tell(&race.read, KeyKind::Premise, "{0} {2}", "{0} {2}");
     }
     tell(&race.write, KeyKind::Decision, "{} runs “{}”", "{} 执行“{}”");
     outline.draw_step(race.rival_write.step);
@@ -174,8 +174,16 @@ fn answer(facts: &RunFacts<'_>, executed: &Executed) -> Option<usize> {
     sent.find(|message| facts.line(*message).to.index() == executed.call)
 }
 
-/// Quotes a statement's result, as its arrow is labelled.
+/// Says what a statement finds. Values are quoted as its arrow is labelled.
 fn result(facts: &RunFacts<'_>, executed: &Executed) -> String {
-    answer(facts, executed)
-        .map_or(format!("“{}”", executed.answer), |message| facts.label(message))
+    let (en, zh) = match executed.finding() {
+        Some(Finding::Row(true)) => ("finds a row", "查到了行"),
+        Some(Finding::Row(false)) => ("finds no row", "没有查到行"),
+        Some(Finding::Condition(true)) => ("finds its condition true", "判定条件成立"),
+        Some(Finding::Condition(false)) => ("finds its condition false", "判定条件不成立"),
+        None => ("reads {}", "读到{}"),
+    };
+    let label = answer(facts, executed)
+        .map_or(format!("“{}”", executed.answer), |message| facts.label(message));
+    fill(Text::new(en, zh).say(facts.lang), &[label])
 }

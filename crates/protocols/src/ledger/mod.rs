@@ -90,8 +90,8 @@ pub struct Score {
     pub looked_at: Vec<NodeId>,
     /// The balances that customers were shown.
     pub reads: Vec<Read>,
-    /// The calls of SQL that the database has aborted after an earlier commit, each with the first step that is undone.
-    pub aborted: Vec<(usize, usize)>,
+    /// What the serial check must know about how the calls of SQL have ended.
+    pub endings: faultline_sql::Endings,
     /// The payments that nothing has stood in the way of, so that there is no reason to decline them.
     pub unhindered: Vec<PaymentId>,
     /// Whether a message is in flight, which may carry data that no node has. In Checkout, a message that a node has

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use faultline_kernel::services::redis::{self, Script};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rare, Rule, Span, phrase, rule};
-use faultline_sql::{Answer, Call, Ending, Level, Next, Recipe, Refusal, Sql};
+use faultline_sql::{Answer, Call, Ending, Level, Next, Outcome, Recipe, Refusal, Sql};
 
 use super::laws::not_simulated;
 use super::wire::{Locking, Query, Reply, error_name};
@@ -45,6 +45,8 @@ pub(super) struct Request {
     pub(super) refusal: Option<Refusal>,
     /// [`Call::aborted_at`], for the serial check.
     aborted_at: Rare<Option<usize>>,
+    /// [`Call::outcome`], if the serial check needs it.
+    pub(super) outcome: Rare<Option<Outcome>>,
 }
 
 impl Dated for Request {}
@@ -214,7 +216,9 @@ impl Actor for App {
         payment.settlement = node.disk.settlement;
         let failed = Booking { at: node.id, amount: Cents(0), state: Booked::Refused };
         payment.bookings.extend(node.disk.error.map(|_| failed));
-        score.aborted.extend(node.disk.aborted_at.0.map(|step| (node.id.index(), step)));
+        let call = node.id.index();
+        score.endings.aborted.extend(node.disk.aborted_at.0.map(|step| (call, step)));
+        score.endings.outcomes.extend(node.disk.outcome.0.clone().map(|outcome| (call, outcome)));
         score.claims.extend(node.disk.refusal.as_ref().map(|_| not_simulated(node.id)));
     }
 }
@@ -289,8 +293,10 @@ impl App {
             }
         };
         let aborted_at = Rare(if self.is_checked { call.aborted_at() } else { None });
+        let outcome =
+            Rare((self.is_checked && call.outcome().matters()).then(|| call.outcome().clone()));
         *running = None;
-        cx.save(Request { settlement, error, aborted_at, ..request });
+        cx.save(Request { settlement, error, aborted_at, outcome, ..request });
         cx.happens(verb.of([payment_of(cx.me()).into()]));
     }
 

@@ -7,7 +7,8 @@ use std::sync::Arc;
 
 use faultline_kernel::NodeId;
 use faultline_kernel::services::redis;
-use faultline_sql::{Answer, Call, Check, Never, Recipe, RuleInputs, spelling};
+pub use faultline_sql::Reach;
+use faultline_sql::{Answer, Call, Check, Never, Outcome, Recipe, RuleInputs, spelling};
 
 use super::app::{Request, Running};
 use super::database::{Memory, Stored, app_of};
@@ -25,11 +26,13 @@ pub enum Warning {
     /// This line of a log stores a number that the application may have computed.
     LoggedValue(u32),
     /// No order commits a change to what the `never` query in this line reads.
-    UntestedRule { line: u32, name: String },
-    /// The call ends with an error in every order.
+    UntestedRule { line: u32, name: String, reach: Reach },
+    /// The call ends with an error in every order, and is not marked `declined`.
     FailingCall(usize),
-    /// The call commits no change in any order.
+    /// The call [must write](Recipe::must_write), and commits no change in any order.
     IdleCall(usize),
+    /// The call only reads, and returns nothing that the model computes.
+    UncomparedCall(usize),
     /// The write commits no change in any order. `call` is set if the same write does commit one in another call.
     IdleWrite { line: u32, keyword: &'static str, call: Option<usize> },
     /// An error other than a deadlock or a serialization failure. `alone` means that no other call had begun.
@@ -42,9 +45,16 @@ impl Warning {
         matches!(self, Warning::UnusedRead(_) | Warning::LoggedValue(_))
     }
 
+    /// Tells whether a call takes no part in the race.
+    pub fn is_about_call(&self) -> bool {
+        matches!(self, Warning::FailingCall(_) | Warning::IdleCall(_))
+    }
+
     /// Tells whether a search that finds nothing has to answer “not tested”.
     pub fn voids_the_test(&self) -> bool {
-        self.is_about_logic() || matches!(self, Warning::UntestedRule { .. })
+        self.is_about_logic()
+            || self.is_about_call()
+            || matches!(self, Warning::UntestedRule { .. })
     }
 
     /// Tells whether part of the SQL may be untested. An error that only a race causes is often intended.
@@ -64,10 +74,12 @@ pub struct Coverage {
     sent: Vec<Statement>,
     committed: Vec<Statement>,
     writers: Vec<NodeId>,
-    /// The `never` queries that no commit has put to the test yet.
-    untested: Vec<(Never, RuleInputs)>,
+    /// The `never` queries that no commit has put to the test yet, each with how close one has come.
+    untested: Vec<(Never, RuleInputs, Reach)>,
     /// The calls that ended without an error.
     passed: Vec<NodeId>,
+    /// The calls that only read, and have returned something.
+    readers: Vec<NodeId>,
     /// The errors, each with its line, its message, and whether its call ran alone.
     errors: Vec<(u32, String, bool)>,
     /// The checks of each call, with the ways that they have gone.
@@ -102,12 +114,18 @@ pub fn uncommitted(world: &World) -> impl Iterator<Item = Statement> {
 impl Coverage {
     pub fn new(recipe: Option<Arc<Recipe>>) -> Coverage {
         let rules = recipe.iter().flat_map(|recipe| recipe.rules_to_test());
-        let untested = rules.map(|(never, inputs)| (never.clone(), inputs)).collect();
+        let untested =
+            rules.map(|(never, inputs)| (never.clone(), inputs, Reach::OtherColumns)).collect();
         Coverage { recipe, untested, ..Coverage::default() }
     }
 
-    pub fn has_untested_rule(&self) -> bool {
-        !self.untested.is_empty()
+    /// Tells whether a rule or a call has yet to be put to the test.
+    pub fn lacks_witness(&self) -> bool {
+        let Some(recipe) = &self.recipe else { return false };
+        let lacks = |app: NodeId| {
+            self.always_fails(app) || !self.writers.contains(&app) && recipe.must_write(app.index())
+        };
+        !self.untested.is_empty() || (0..recipe.calls() as u8).map(NodeId).any(lacks)
     }
 
     pub fn clear(&mut self) {
@@ -133,17 +151,24 @@ impl Coverage {
             Some(Reply::Answer(_, Answer::Done("COMMIT", _))) => {
                 add_new(&mut self.committed, uncommitted(before).filter(|(app, _)| *app == at.to));
                 for (old, new) in disks::<Stored>(before).zip(disks::<Stored>(world)) {
-                    self.untested.retain(|(_, inputs)| !inputs.differ(&old.server, &new.server));
+                    self.untested.retain_mut(|(_, inputs, reach)| {
+                        *reach = inputs.reach(&old.server, &new.server).max(*reach);
+                        *reach != Reach::Watched
+                    });
                 }
             }
             Some(Reply::Answer(_, Answer::Failed(why)))
                 if !why.is_deadlock() && !why.is_serialization() =>
             {
-                let line = self.line_of(world, at.to);
+                let (line, alone) = (self.line_of(world, at.to), alone && !self.is_declined(at.to));
                 add_new(&mut self.errors, line.map(|line| (line, why.to_string(), alone)));
             }
             _ => {}
         }
+    }
+
+    fn is_declined(&self, app: NodeId) -> bool {
+        self.recipe.as_ref().is_some_and(|recipe| recipe.programs[app.index()].is_declined)
     }
 
     fn line_of(&self, world: &World, app: NodeId) -> Option<u32> {
@@ -176,9 +201,11 @@ impl Coverage {
     /// Records the last world of an order.
     pub fn record_end(&mut self, world: &World) {
         add_new(&mut self.writers, writers(world));
-        let requests = (0..).map(NodeId).zip(disks::<Request>(world));
-        let passed = requests.filter(|(_, request)| request.error.is_none());
-        add_new(&mut self.passed, passed.map(|(app, _)| app));
+        for (app, request) in (0..).map(NodeId).zip(disks::<Request>(world)) {
+            let has_results = request.outcome.0.as_ref().is_some_and(Outcome::has_results);
+            add_new(&mut self.passed, request.error.is_none().then_some(app));
+            add_new(&mut self.readers, has_results.then_some(app));
+        }
     }
 
     /// Lists the warnings. Only an exhaustive search shows that something never happens.
@@ -200,24 +227,33 @@ impl Coverage {
             );
         }
         if is_exhaustive {
-            for (Never { line, name, .. }, _) in &self.untested {
-                warnings.push(Warning::UntestedRule { line: *line, name: name.clone() });
+            for &(Never { line, ref name, .. }, _, reach) in &self.untested {
+                warnings.push(Warning::UntestedRule { line, name: name.clone(), reach });
             }
-            for app in (0..recipe.calls() as u8).map(NodeId) {
-                add_new(&mut warnings, self.idle_call(app));
+            for app in (0..recipe.calls() as u8).map(NodeId).filter(|app| !self.is_declined(*app)) {
+                add_new(&mut warnings, self.idle_call(recipe, app));
                 add_new(&mut warnings, self.idle_writes(recipe, app));
             }
         }
         warnings
     }
 
-    fn idle_call(&self, app: NodeId) -> Option<Warning> {
-        if !self.passed.contains(&app) {
-            return Some(Warning::FailingCall(app.index() + 1));
+    fn always_fails(&self, app: NodeId) -> bool {
+        !self.passed.contains(&app) && !self.is_declined(app)
+    }
+
+    fn idle_call(&self, recipe: &Recipe, app: NodeId) -> Option<Warning> {
+        let (call, number) = (app.index(), app.index() + 1);
+        if self.always_fails(app) {
+            Some(Warning::FailingCall(number))
+        } else if self.writers.is_empty() || self.writers.contains(&app) {
+            // If no call writes, the verdict already reports that.
+            None
+        } else if recipe.programs[call].only_reads() {
+            (!self.readers.contains(&app)).then_some(Warning::UncomparedCall(number))
+        } else {
+            recipe.must_write(call).then_some(Warning::IdleCall(number))
         }
-        // Warn only if another call writes. If no call does, the verdict already reports that.
-        let is_idle = !self.writers.is_empty() && !self.writers.contains(&app);
-        is_idle.then_some(Warning::IdleCall(app.index() + 1))
     }
 
     fn idle_writes(&self, recipe: &Recipe, app: NodeId) -> impl Iterator<Item = Warning> {

@@ -79,13 +79,14 @@ impl Law {
         facts: |score, _| breaches(score, ANY_QUERY),
     };
 
-    /// The SQL calls that wrote would also write, and leave the same rows, if run one by one in some order.
+    /// The SQL calls that wrote would also write, and leave the same rows, if run one by one in some order. Those
+    /// that only read would return the same.
     pub const A_SERIAL_ORDER_GIVES_THE_RESULT: Law = Law {
         name: "a_serial_order_gives_the_result",
         title: Text::new("A serial order gives the result", "结果与某个串行顺序一致"),
         sentence: Text::new(
-            "Run one after another in some order, the calls that wrote all write too, and leave the same rows.",
-            "把提交了写入的调用按某个顺序逐个执行，它们同样都会写入，并留下相同的行。",
+            "Run one after another in some order, the calls that wrote all write too and leave the same rows, and those that only read return the same.",
+            "按某个顺序逐个执行时，提交了写入的调用同样都会写入，并留下相同的行；只读的调用也返回相同的结果。",
         ),
         breach: Text::new("not serializable", "不可串行化"),
         rests_on_clocks: false,

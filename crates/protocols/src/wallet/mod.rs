@@ -41,7 +41,7 @@ use std::sync::Arc;
 
 use faultline_kernel::text::Text;
 use faultline_kernel::{Delivery, Link, NodeId, Span};
-pub use faultline_sql::{Anomaly, Marked, Refusal};
+pub use faultline_sql::{Anomaly, Contention, Marked, Refusal};
 use faultline_sql::{Engine, Level, Recipe, SerialOrders};
 
 use crate::actor::{Member, Message, System, World};
@@ -59,7 +59,7 @@ pub use database::PICK;
 pub use laws::LAWS;
 pub use own::{begins_call, call_names};
 pub use recipes::{OWN, text_of};
-pub use serial::{SERIAL_CHECK, anomaly, serial_doubt};
+pub use serial::{SERIAL_CHECK, anomaly, reported_contention, serial_doubt};
 pub use source::connect;
 pub use words::{ENGINE, ISOLATION, ROW_COUNT};
 
@@ -248,6 +248,14 @@ pub fn statement_refusal(world: &World) -> Option<&Refusal> {
         .chain(disks::<app::Request>(world).map(|it| &it.refusal))
         .chain(disks::<database::Stored>(world).map(|it| &it.refusal));
     all.find_map(Option::as_ref)
+}
+
+/// Finds the worst error of a race that ends a call, or has ended one.
+pub fn contention(world: &World) -> Option<Contention> {
+    let running = coverage::memories::<Option<app::Running>>(world);
+    let ending = running.filter_map(|(_, running)| Some(running.as_ref()?.call.failure()?.code()));
+    let ended = disks::<app::Request>(world).filter_map(|request| request.error);
+    ending.chain(ended).filter_map(Contention::of).max()
 }
 
 /// Lists the names of the `never` queries that find a committed row.

@@ -2,7 +2,7 @@
 //! user's own SQL. This file decides when it applies, and evaluates it on a world.
 
 use faultline_kernel::text::Text;
-use faultline_sql::{Anomaly, Recipe, Refusal, SerialOrders};
+use faultline_sql::{Anomaly, Contention, Recipe, Refusal, SerialOrders};
 
 use super::database::Stored;
 use super::{disks, laws};
@@ -69,18 +69,24 @@ impl Stored {
     /// Compares the committed rows with the serial orders.
     pub(super) fn anomaly(&self, score: &Score) -> Option<Anomaly> {
         let orders = self.orders_at_the_end(score)?;
-        if laws::has_refusal(score) { None } else { orders.anomaly(&self.server, &score.aborted) }
+        if laws::has_refusal(score) { None } else { orders.anomaly(&self.server, &score.endings) }
     }
 
     /// Returns the reason why the serial check is inconclusive.
     pub(super) fn serial_doubt(&self, score: &Score) -> Option<&Refusal> {
-        self.orders_at_the_end(score)?.doubt(&self.server, &score.aborted)
+        self.orders_at_the_end(score)?.doubt(&self.server, &score.endings)
     }
 }
 
 /// Returns the reason why the serial check is inconclusive for a world.
 pub fn serial_doubt(world: &World) -> Option<&Refusal> {
     disks::<Stored>(world).find(|disk| disk.serial_orders.0.is_some())?.serial_doubt(&score(world))
+}
+
+/// Finds the worst error of a race that a handler has caught and made known to its caller, once all calls have ended.
+pub fn reported_contention(world: &World) -> Option<Contention> {
+    let score = score(world);
+    disks::<Stored>(world).next()?.orders_at_the_end(&score)?.reported_contention(&score.endings)
 }
 
 /// Finds how a world's result differs from those of the serial orders, if it fails the serial check.

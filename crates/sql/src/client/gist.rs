@@ -4,13 +4,59 @@ use faultline_kernel::phrase;
 use faultline_kernel::phrase::Phrase;
 
 use super::{Call, Next};
-use crate::tree::{Action, Datum, Expr, Op, Recipe, Source, Sql, Step, Strength, Table};
+use crate::tree::{
+    Action, Command, Datum, Expr, Op, Recipe, Shape, Source, Sql, Step, Strength, Table,
+};
 
 /// The maximum number of characters in a part that comes from the user's names and values.
 const LONGEST: usize = 28;
 
 fn is_short(text: &str) -> bool {
     text.chars().count() <= LONGEST
+}
+
+/// Tells whether the file has a variable of this name. The reader adds others, such as `(SELECT)`, for values in passing.
+fn is_written(name: &str) -> bool {
+    let is_word = |word: &str| {
+        word.starts_with(|first: char| !first.is_ascii_digit())
+            && word.chars().all(|letter| letter.is_alphanumeric() || "_@$".contains(letter))
+    };
+    name != "RETURN" && name.trim_end_matches("()").split('.').all(is_word)
+}
+
+/// The meaning of a query's result, where its values do not show that.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Finding {
+    /// Whether there is a row.
+    Row(bool),
+    /// Whether a condition holds.
+    Condition(bool),
+}
+
+impl Finding {
+    /// Interprets the `row` of a query that stands for a condition.
+    pub(crate) fn of(command: &Command, row: &[Datum]) -> Option<Finding> {
+        let (Action::Select(query), true) = (&command.action, command.is_condition) else {
+            return None;
+        };
+        let holds = row.first()?.truth() == Some(true);
+        Some(match query.items.first()? {
+            Expr::Query(Shape::Exists, _) => Finding::Row(holds),
+            Expr::Apply(Op::Not, parts) if matches!(parts[..], [Expr::Query(Shape::Exists, _)]) => {
+                Finding::Row(!holds)
+            }
+            _ => Finding::Condition(holds),
+        })
+    }
+
+    fn phrase(self) -> Phrase {
+        match self {
+            Finding::Row(true) => phrase!("a row", "有行"),
+            Finding::Row(false) => phrase!("no row", "没有行"),
+            Finding::Condition(true) => phrase!("condition true", "条件成立"),
+            Finding::Condition(false) => phrase!("condition false", "条件不成立"),
+        }
+    }
 }
 
 impl Recipe {
@@ -69,11 +115,16 @@ impl Call {
         if batch.last()?.command != *command {
             return None;
         }
-        if into.is_empty() {
+        if let Some(finding) = Finding::of(command, row) {
+            return Some(finding.phrase());
+        } else if into.is_empty() {
             let locks = matches!(&command.action, Action::Select(select) if select.lock.is_some());
             return locks.then(|| phrase!("locked", "已加锁"));
         }
         let names = &self.program(recipe)?.variables;
+        if !into.iter().all(|slot| is_written(&names[*slot])) {
+            return None;
+        }
         let named = into.iter().zip(row).map(|(slot, value)| format!("{} = {value}", names[*slot]));
         let text = named.collect::<Vec<_>>().join(", ");
         is_short(&text).then_some(Phrase::Data(text))

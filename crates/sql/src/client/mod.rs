@@ -5,17 +5,21 @@
 
 mod checks;
 mod gist;
+mod outcome;
 mod snapshot;
 mod trail;
 
 pub use checks::Check;
 use faultline_kernel::Rare;
+pub use gist::Finding;
+pub use outcome::Outcome;
 use snapshot::Snapshots;
 pub use trail::{Lookup, Trail};
 
 use super::server::{Answer, Failure, Fault, Server, Session, Unhashed};
 use super::tree::{
-    Action, Datum, Engine, Expr, Kept, Program, ROW_COUNT, Recipe, Refusal, Returned, Sql, Step,
+    Action, Contention, Datum, Engine, Expr, Kept, Program, ROW_COUNT, Recipe, Refusal, Returned,
+    Sql, Step,
 };
 
 /// The step that a call takes next.
@@ -73,6 +77,7 @@ pub struct Call {
     returned: Rare<Option<Returned>>,
     /// Whether the open transaction ends with the statement that [entered](Step::Enter) it.
     is_autocommit: Rare<bool>,
+    outcome: Rare<Outcome>,
 }
 
 impl Recipe {
@@ -90,7 +95,7 @@ impl Recipe {
         server: &mut Server,
         session: Session,
         pick: &mut dyn FnMut(&Server, usize) -> usize,
-    ) -> Result<Ending, Refusal> {
+    ) -> Result<(Ending, Outcome), Refusal> {
         let mut call = self.call(call);
         loop {
             match call.next(self) {
@@ -100,7 +105,7 @@ impl Recipe {
                     call.hear(self, &answer.ok_or_else(|| Refusal::unmodelled("LOCK"))?);
                 }
                 Next::Lock(_) | Next::Unlock(_) => call.locked(self),
-                Next::End(ending) => return Ok(ending),
+                Next::End(ending) => return Ok((ending, call.outcome.0)),
                 Next::Refused(refusal) => return Err(refusal),
             }
         }
@@ -128,6 +133,7 @@ impl Call {
             snapshots: Snapshots::default(),
             returned: Rare(None),
             is_autocommit: Rare(false),
+            outcome: Rare::default(),
         }
     }
 
@@ -243,8 +249,10 @@ impl Call {
         let handles = |prefix: &String| failure.code().starts_with(prefix.as_str());
         let Some(nth) = sql.command.caught.iter().position(handles) else {
             self.phase = Phase::Closing(Some(failure.clone()));
+            self.outcome = Rare::default();
             return;
         };
+        self.outcome.0.caught = self.outcome.0.caught.max(Contention::of(failure.code()));
         self.is_open &= recipe.engine() == Engine::Postgres || failure.fault != Fault::Deadlock;
         self.at += 1 + nth;
         if failure.fault == Fault::ManyRowsInto {
@@ -279,6 +287,16 @@ impl Call {
     /// Returns the step of the statement that the call sends next, if that is all that it sends.
     pub fn lone_step(&self) -> Option<usize> {
         (self.phase == Phase::Running && self.deferred.is_empty()).then_some(self.at)
+    }
+
+    /// Returns what the call has handed to its caller so far.
+    pub fn outcome(&self) -> &Outcome {
+        &self.outcome.0
+    }
+
+    /// Returns the error that is ending the call.
+    pub fn failure(&self) -> Option<&Failure> {
+        if let Phase::Closing(failure) = &self.phase { failure.as_ref() } else { None }
     }
 
     /// Tells whether an error or a refusal is ending the call.
@@ -341,6 +359,9 @@ impl Call {
         if self.program(recipe).is_some_and(|program| program.reads_row_count) {
             self.set(ROW_COUNT, Datum::whole(count.into()));
         }
+        if command.is_returned {
+            self.outcome.0.results.push(rows.to_vec());
+        }
         if !rows.is_empty() || !command.sets_user_variables {
             let mut values = rows.iter().flatten().cloned();
             for &slot in into {
@@ -371,7 +392,7 @@ impl Call {
             _ => return,
         };
         let ended = Call::new(self.program, Vec::new(), Phase::Ended(ending));
-        *self = Call { begun_at: self.begun_at.clone(), ..ended };
+        *self = Call { begun_at: self.begun_at.clone(), outcome: self.outcome.clone(), ..ended };
     }
 
     /// Takes the next step if it needs no server. Returns whether it did.
@@ -414,6 +435,11 @@ impl Call {
                 }
                 return Ok(true);
             }
+            Some(Step::Output(values)) => {
+                let row = values.iter().map(|value| recipe.schema.compute(value, &self.variables));
+                self.outcome.0.results.push(vec![row.collect::<Result<_, _>>()?]);
+            }
+            Some(Step::Report(report)) => self.outcome.0.report(report),
             Some(Step::Refuse(refusal)) => return Err(refusal.clone()),
             Some(Step::Mutex | Step::Enter | Step::Leave) => {}
             Some(Step::Autocommit(true)) if self.has_begun() => {

@@ -6,6 +6,9 @@ use super::{Read, compound, dump, identifier, refuse, unmodelled};
 /// The name under which `ROW_COUNT()` is a variable.
 pub(super) const ROW_COUNT_NAME: &str = "ROW_COUNT()";
 
+/// The last word of a `-- run:` line whose call is meant to commit nothing, or to fail.
+pub(super) const DECLINED: &str = "declined";
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Section {
     Transaction,
@@ -143,8 +146,17 @@ pub(super) fn directive(comment: &str) -> Option<(Section, &str)> {
     let is_call = name.len() < rest.len()
         && name.starts_with(is_in_word)
         && name.trim_start_matches(is_in_word).starts_with(['(', '（'])
-        && name.ends_with([')', '）']);
+        && name.trim_end_matches(DECLINED).trim_end().ends_with([')', '）']);
     Some((section, name.strip_prefix([':', '：']).or(is_call.then_some(name))?.trim()))
+}
+
+/// Splits the lexemes of a `-- run:` line into the call, and whether it is marked as [declined](DECLINED).
+pub(super) fn marked_call(line: &[Lexeme]) -> (&[Lexeme], bool) {
+    let end = line.iter().rposition(|lexeme| !lexeme.is(";")).map_or(0, |last| last + 1);
+    match &line[..end] {
+        [call @ .., mark] if mark.is(DECLINED) && !call.is_empty() => (call, true),
+        _ => (line, false),
+    }
 }
 
 struct Lexer<'t> {

@@ -45,8 +45,8 @@ mod write;
 
 use faultline_kernel::text::Short;
 use tree::{
-    Action, Cause, Datum, Engine, Kept, MAX_CALLS, MAX_SQL_BYTES, Never, Recipe, Refusal, Schema,
-    Shared, Sql,
+    Action, Cause, Datum, Engine, Kept, MAX_CALLS, MAX_SQL_BYTES, Never, Program, Recipe, Refusal,
+    Schema, Shared, Sql,
 };
 
 use super::tree;
@@ -192,7 +192,10 @@ fn add_calls(
         implied.iter().map(|head| Part { section: Section::Run, head, body: &[] }).collect();
     for part in of(Section::Run).chain(&implied) {
         refuse_strays(part)?;
+        let line = lexer::lexemes(&part.head.text, engine).unwrap_or_default();
+        let (_, is_declined) = lexer::marked_call(&line);
         if let Some(program) = routines.program(&recipe.schema, part.head).transpose() {
+            let program = program.map(|program| Program { is_declined, ..program });
             recipe.programs.extend(findings.take(program, part.head.line));
             continue;
         }
@@ -204,9 +207,9 @@ fn add_calls(
         let arguments = parameters.iter().cloned().zip(values).collect();
         was_run[nth] = true;
         let program = program::program(&recipe.schema, routines, transaction.body, arguments);
-        let Some(mut program) = findings.take(program, transaction.head.line) else { continue };
-        program.title = format!("{name}({})", shown.join(", "));
-        recipe.programs.push(program);
+        let Some(program) = findings.take(program, transaction.head.line) else { continue };
+        let title = format!("{name}({})", shown.join(", "));
+        recipe.programs.push(Program { title, is_declined, ..program });
     }
     for ((name, parameters, part), _) in
         transactions.iter().zip(was_run).filter(|(_, was_run)| !was_run)
@@ -289,7 +292,10 @@ fn refuse_lost_calls(text: &str, parts: &[Part], known: &[&str]) -> Read<()> {
         let is_known = |name: &&str| known.iter().any(|it| it.eq_ignore_ascii_case(name));
         if let Some(name) = words.last().copied().filter(is_known)
             && words.len() <= 3
-            && arguments.trim_end_matches(';').ends_with(')')
+            && arguments
+                .trim_end_matches(lexer::DECLINED)
+                .trim_end_matches([';', ' '])
+                .ends_with(')')
             && parts.iter().all(|part| part.head.line != number)
         {
             return Err(Refusal::new(

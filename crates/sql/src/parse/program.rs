@@ -4,7 +4,7 @@ use sqlparser::ast;
 
 use super::findings::Findings;
 use super::kind::Kind;
-use super::lexer::{self, Class, Lexeme, ROW_COUNT_NAME, after, is_any, spelled};
+use super::lexer::{self, Class, Lexeme, ROW_COUNT_NAME, Section, after, is_any, spelled};
 use super::lower::{self, Lower};
 use super::routine::Routines;
 use super::tree::{
@@ -27,7 +27,9 @@ pub(super) fn too_long() -> Refusal {
 /// Splits the `name(a, b)` of a directive. The parentheses may be missing.
 fn call(head: &Lexeme, engine: Engine) -> Option<(String, Vec<Vec<Lexeme>>)> {
     let lexemes = lexer::lexemes(&head.text, engine).ok()?;
-    let inner = match lexer::statements(&lexemes)[..] {
+    let is_run = head.class == Class::Directive(Section::Run);
+    let lexemes = if is_run { lexer::marked_call(&lexemes).0 } else { &lexemes };
+    let inner = match lexer::statements(lexemes)[..] {
         [[_]] => &[],
         [[_, open, inner @ .., close]] if open.is("(") && close.is(")") => inner,
         _ => return None,
@@ -73,8 +75,8 @@ pub(super) fn invocation(head: &Lexeme, engine: Engine) -> Read<(String, Vec<Dat
         .and_then(|(name, items)| Some((name, items.iter().map(literal).collect::<Option<_>>()?)));
     found.ok_or_else(|| {
         Refusal::new(
-            "Write a call with numbers or quoted text here, as in `-- run: withdraw('alice', 80)`.",
-            "这里应当写一次调用，参数是数字或带引号的文本，例如 `-- run: withdraw('alice', 80)`。",
+            "Write a call with numbers or quoted text here, as in `-- run: withdraw('alice', 80)`. Only the word `declined` may follow.",
+            "这里应当写一次调用，参数是数字或带引号的文本，例如 `-- run: withdraw('alice', 80)`。后面只能跟 `declined` 一个词。",
             &[],
         )
         .at(head.line)
@@ -103,7 +105,21 @@ pub(super) fn program(
     body: &[Lexeme],
     arguments: Vec<(String, Datum)>,
 ) -> Read<Program> {
-    let mut code = routine::Builder::for_client(schema, routines);
+    routine::with_results_of_reads(|keeps_results| {
+        let mut code = routine::Builder::for_client(schema, routines);
+        if keeps_results {
+            code.keep_results();
+        }
+        lowered(code, body, arguments.clone())
+    })
+}
+
+fn lowered(
+    mut code: routine::Builder,
+    body: &[Lexeme],
+    arguments: Vec<(String, Datum)>,
+) -> Read<Program> {
+    let (schema, routines) = (code.schema, code.routines);
     let marked = body.iter().filter(|name| name.class == Class::Variable);
     code.names.marked = marked.map(|name| name.text.clone()).collect();
     code.names.arguments =
@@ -369,9 +385,17 @@ impl Builder<'_> {
                 .iter()
                 .any(|word| it.is(word))
         });
-        if raises && !swallows
-            || after(statement, "RETURN").is_some_and(|value| value.iter().all(is_literal))
+        if raises && !swallows {
+            self.code.note_error();
+            return Ok(Some(Step::Return));
+        } else if let Some(value) = after(statement, "RETURN")
+            && value.iter().all(is_literal)
         {
+            if self.code.keeps_results() && !value.is_empty() {
+                let row = value.split(|lexeme| lexeme.is(",")).map(|item| Ok(self.value(item)?.0));
+                let row = row.collect::<Read<_>>()?;
+                self.code.push(Step::Output(row));
+            }
             return Ok(Some(Step::Return));
         } else if let Some(name) = after(statement, "CALL redis_lock") {
             return Ok(Some(Step::Lock(self.value(name)?.0)));
@@ -403,9 +427,11 @@ fn send(
     if has_calls && statement[0].is("CALL") && is_count_read(rest) {
         return unmodelled("CALL … ROW_COUNT()");
     }
-    code.with_calls(statement, !targets.is_empty(), |code, statement| {
+    let is_returned = code.keeps_results() && targets.is_empty();
+    code.with_calls(statement, !targets.is_empty() || is_returned, |code, statement| {
         let (mut command, kinds) = lower::command(code.schema, &code.names, statement, None)?;
         command.is_counted = is_count_read(rest);
+        command.is_returned = is_returned && matches!(command.action, Action::Select(_));
         command.sets_user_variables = targets.iter().any(|target| target.is_user_variable);
         if command.sets_user_variables {
             command.action.keep_places();
@@ -430,6 +456,9 @@ fn send(
                 into.into_iter()
                     .zip(&query.items)
                     .for_each(|(slot, item)| code.push(Step::Assign(slot, item.clone())));
+                if is_returned {
+                    code.push(Step::Output(query.items.clone()));
+                }
                 Ok(())
             }
             _ => code.push_statement(command, into),

@@ -55,13 +55,13 @@ impl RunResult<'_> {
     /// Raises each id by one, and lists the values that change. `None` if the order fails with such ids.
     fn influences(&self, serial: &SerialResult, draws: &[Draw]) -> Option<Vec<Influence>> {
         let rows_with = |draws: &[Draw]| {
-            let end = replay(
+            let (end, _) = replay(
                 self.recipe,
                 self.start.with_ids(draws),
                 &serial.order,
                 &mut serial.picks.clone(),
             )?;
-            (end.writers() == self.end.writers()).then(|| end.committed_rows())
+            self.counted.has_writers(end.writers()).then(|| end.committed_rows())
         };
         let (rows, mut all) = (rows_with(draws)?, Vec::new());
         for nth in 0..draws.len() {

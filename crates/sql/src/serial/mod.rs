@@ -1,14 +1,16 @@
 //! The serial check: could the result of a run also come from its calls, made one after another?
 //!
-//! A result is the committed rows, and the set of calls that committed a write. An order may leave out calls, because a
-//! call that loses a race and writes nothing does no harm. Each call counts whole, however many transactions it has.
-//! The exception is a call that the server has aborted: it counts as far as it has committed.
+//! A result is the committed rows, the set of calls that committed a write, and what the calls that only read return. An
+//! order may leave out calls, because a call that loses a race and writes nothing does no harm; `outcomes` has those that
+//! it must keep. Each call counts whole, however many transactions it has. The exception is a call that the server has
+//! aborted: it counts as far as it has committed.
 //!
 //! `replay` runs the orders, with each choice of rows that SQL leaves open.
 //! `pattern` and `pairing` compare rows up to their generated ids. `renumber` and `influence`
 //! compare the values that are computed from these ids. The server's `writers` and `skips` note what a run did.
 
 mod influence;
+mod outcomes;
 mod pairing;
 mod pattern;
 mod renumber;
@@ -16,16 +18,21 @@ mod replay;
 
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use super::Server;
 use super::tree::{Comparer, Datum, Formula, Place, Recipe, Refusal, Shared};
+use super::{Outcome, Server};
+use outcomes::{Counted, all_rows};
+pub use outcomes::{Endings, OtherResult};
 use renumber::RunResult;
 use replay::SerialResult;
 
 /// A row, after the number of its table.
 type Row = (usize, Vec<Datum>);
 
-/// A call that the server has aborted, and the [step](crate::Call::aborted_at) before which its commits end.
+/// One of [`Endings::aborted`].
 type Aborted = (usize, usize);
+
+/// The server at the end of a run, the outcomes of its calls, and their agreement with the best order.
+type Compared = (Server, Vec<(usize, Outcome)>, Agreement);
 
 /// The results of all serial orders of a recipe's calls. They are computed when first needed.
 #[derive(Debug)]
@@ -38,7 +45,7 @@ pub struct SerialOrders {
     /// The answer for each agreement that decides nothing.
     doubts: OnceLock<Vec<(Agreement, Refusal)>>,
     /// The last comparison, since each end of a run is asked about several times.
-    latest: Mutex<Option<(Server, Agreement)>>,
+    latest: Mutex<Option<Compared>>,
     /// The orders in which aborted calls end early, for each set of such calls that has been met.
     shortened: Mutex<Vec<(Vec<Aborted>, Arc<SerialOrders>)>>,
 }
@@ -54,7 +61,7 @@ enum Agreement {
     Same,
 }
 
-/// The differences between a run and the closest serial order of the calls that wrote.
+/// The differences between a run and the closest serial order of the calls that count.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anomaly {
     /// The calls of that order, such as `withdraw(1, 80)`.
@@ -65,6 +72,10 @@ pub struct Anomaly {
     pub extra_rows: Vec<String>,
     /// The rows that only the serial order leaves.
     pub missing_rows: Vec<String>,
+    /// The calls that return something else than in the serial order.
+    pub other_results: Vec<OtherResult>,
+    /// The calls whose handlers have hidden the error of a race from their callers.
+    pub silent_calls: Vec<String>,
 }
 
 impl SerialOrders {
@@ -82,29 +93,33 @@ impl SerialOrders {
     }
 
     /// Describes a server on which no call is under way, if it is known to differ from every serial order.
-    pub fn anomaly(&self, end: &Server, aborted: &[Aborted]) -> Option<Anomaly> {
-        if self.best_agreement(end, aborted)? != Agreement::Different {
+    pub fn anomaly(&self, end: &Server, endings: &Endings) -> Option<Anomaly> {
+        if self.best_agreement(end, endings)? != Agreement::Different {
             return None;
         }
-        self.shortened(aborted).as_deref().unwrap_or(self).differences(end)
+        self.shortened(&endings.aborted)
+            .as_deref()
+            .unwrap_or(self)
+            .differences(end, &endings.outcomes)
     }
 
-    fn differences(&self, end: &Server) -> Option<Anomaly> {
-        let is_of_writers = |serial: &&SerialResult| {
-            serial.order.iter().fold(0, |calls, call| calls | 1 << call) == end.writers()
-        };
+    fn differences(&self, end: &Server, outcomes: &[(usize, Outcome)]) -> Option<Anomaly> {
+        let (counted, rows) =
+            (self.counted(end, outcomes), all_rows(&self.recipe.schema, end, outcomes));
         let alike = self.start.skipping_like(end).filter(|_| end.has_picked());
         let alike = alike.and_then(|start| SerialResult::all(&self.recipe, &start));
         let results = alike.as_deref().or(self.results())?;
-        let (candidates, rows) = (results.iter().filter(is_of_writers), end.committed_rows());
-        candidates.map(|serial| self.compare(serial, &rows)).min_by_key(|found| {
-            (found.extra_writers.len(), found.extra_rows.len() + found.missing_rows.len())
+        let candidates = results.iter().filter(|serial| serial.calls() == counted.all());
+        candidates.map(|serial| self.compare(serial, counted, &rows)).min_by_key(|found| {
+            let results = found.other_results.iter().map(|own| own.extra.len() + own.missing.len());
+            let rows = found.extra_rows.len() + found.missing_rows.len();
+            (found.extra_writers.len(), rows, results.sum::<usize>())
         })
     }
 
     /// Says why the comparison cannot be decided for a server on which no call is under way, and names the column.
-    pub fn doubt(&self, end: &Server, aborted: &[Aborted]) -> Option<&Refusal> {
-        let agreement = self.best_agreement(end, aborted)?;
+    pub fn doubt(&self, end: &Server, endings: &Endings) -> Option<&Refusal> {
+        let agreement = self.best_agreement(end, endings)?;
         if matches!(agreement, Agreement::Same | Agreement::Different) {
             return None;
         }
@@ -155,22 +170,26 @@ impl SerialOrders {
     }
 
     /// Compares a run with the whole calls too: an attempt before the aborted one may have committed everything.
-    fn best_agreement(&self, end: &Server, aborted: &[Aborted]) -> Option<Agreement> {
-        self.agreement(end).max(self.shortened(aborted).and_then(|orders| orders.agreement(end)))
+    fn best_agreement(&self, end: &Server, endings: &Endings) -> Option<Agreement> {
+        let agreement = |orders: &SerialOrders| orders.agreement(end, &endings.outcomes);
+        agreement(self).max(self.shortened(&endings.aborted).as_deref().and_then(agreement))
     }
 
-    /// Compares a run with every order. `None` if nobody wrote, or if an order meets a refusal, as a search then does too.
-    fn agreement(&self, end: &Server) -> Option<Agreement> {
+    /// Compares a run with every order. `None` if no call counts, or if an order meets a refusal, as a search then does too.
+    fn agreement(&self, end: &Server, outcomes: &[(usize, Outcome)]) -> Option<Agreement> {
         let latest = || self.latest.lock().unwrap_or_else(PoisonError::into_inner);
-        if end.writers() == 0 {
+        let counted = self.counted(end, outcomes);
+        if counted.all() == 0 {
             return None;
-        } else if let Some((server, agreement)) = &*latest()
+        } else if let Some((server, known, agreement)) = &*latest()
             && server == end
+            && known == outcomes
         {
             return Some(*agreement);
         }
-        let (recipe, rows) = (&*self.recipe, &end.committed_rows());
-        let run = RunResult { recipe, comparer: self.comparer(), start: &self.start, end, rows };
+        let (recipe, rows) = (&*self.recipe, &all_rows(&self.recipe.schema, end, outcomes));
+        let run =
+            RunResult { recipe, comparer: self.comparer(), start: &self.start, end, counted, rows };
         let alike = self.start.skipping_like(end);
         let like_the_run = || match &alike {
             Some(start) => {
@@ -188,22 +207,28 @@ impl SerialOrders {
         if best != Agreement::Same {
             best = best.max(comparisons[1]()?);
         }
-        *latest() = Some((end.clone(), best));
+        *latest() = Some((end.clone(), outcomes.to_vec(), best));
         Some(best)
     }
 
-    fn compare(&self, serial: &SerialResult, rows: &[Row]) -> Anomaly {
-        let (mut order, mut extra_writers) = (Vec::new(), Vec::new());
-        for &call in &serial.order {
-            order.push(self.name_call(call));
-            if serial.writers >> call & 1 == 0 {
-                extra_writers.push(self.name_call(call));
-            }
-        }
+    fn compare(&self, serial: &SerialResult, counted: Counted, rows: &[Row]) -> Anomaly {
+        let names = |calls: u8| {
+            let own = serial.order.iter().filter(|call| calls >> **call & 1 == 1);
+            own.map(|call| self.name_call(*call)).collect()
+        };
+        let mut differences = serial.rows.differences(rows, self.comparer());
+        let other_results = self.other_results(&mut differences);
         let name_row = |(table, values): &Row| self.recipe.schema.tables[*table].name_row(values);
-        let [extra_rows, missing_rows] = (serial.rows.differences(rows, self.comparer()))
-            .map(|rows| rows.iter().map(name_row).collect());
-        Anomaly { order, extra_writers, extra_rows, missing_rows }
+        let [extra_rows, missing_rows] =
+            differences.map(|rows| rows.iter().map(name_row).collect());
+        Anomaly {
+            order: names(u8::MAX),
+            extra_writers: names(counted.writers & !serial.writers),
+            extra_rows,
+            missing_rows,
+            other_results,
+            silent_calls: names(counted.silent),
+        }
     }
 
     /// Names a call, with its number if there is another like it.

@@ -36,7 +36,8 @@ pub(super) struct Fit<'r> {
 
 impl<'r> Fit<'r> {
     pub(super) fn strict(comparer: Comparer<'r>) -> Self {
-        Fit { comparer, lenient_from: (usize::MAX, 0) }
+        // A call's results, which come after the tables, count only as far as they are computed.
+        Fit { comparer, lenient_from: (comparer.schema.tables.len(), 0) }
     }
 
     pub(super) fn lenient(comparer: Comparer<'r>) -> Self {
@@ -114,7 +115,9 @@ impl MarkedRow {
             };
             likeness == Likeness::Same || is_lenient && likeness == Likeness::Unknown
         };
-        let fits = self.row.0 == *table && (0..values.len()).all(has_fitting);
+        let fits = self.row.0 == *table
+            && self.row.1.len() == values.len()
+            && (0..values.len()).all(has_fitting);
         if !fits {
             renaming.truncate(known);
         }

@@ -2,6 +2,7 @@
 //!
 //! `'INV-' || id` then comes out as in the run. A stale `MAX(id) + 1` does not, whichever call gets which id.
 
+use super::outcomes::Counted;
 use super::pattern::Fit;
 use super::replay::SerialResult;
 use super::{Agreement, Row};
@@ -18,6 +19,7 @@ pub(super) struct RunResult<'r> {
     pub comparer: Comparer<'r>,
     pub start: &'r Server,
     pub end: &'r Server,
+    pub counted: Counted,
     pub rows: &'r [Row],
 }
 
@@ -33,7 +35,7 @@ impl RunResult<'_> {
     /// Returns the best agreement with any of the orders.
     pub(super) fn agreement(&self, orders: &[SerialResult]) -> Agreement {
         let mut best = Agreement::Different;
-        for serial in orders.iter().filter(|serial| serial.writers == self.end.writers()) {
+        for serial in orders.iter().filter(|serial| self.counted.admit(serial)) {
             best = best.max(self.agreement_with(serial));
             if best == Agreement::Same {
                 break;

@@ -2,10 +2,11 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
+use super::outcomes::all_rows;
 use super::pattern::Pattern;
 use crate::server::Draw;
 use crate::tree::Recipe;
-use crate::{Server, Session};
+use crate::{Outcome, Server, Session};
 
 /// The most results with other ids that are kept for one order.
 const MAX_KEPT: usize = 64;
@@ -27,6 +28,7 @@ pub(super) struct SerialResult {
     pub picks: Picks,
     /// A bit for each call that committed a write.
     pub writers: u8,
+    pub outcomes: Vec<(usize, Outcome)>,
     pub rows: Pattern,
     pub draws: Vec<Draw>,
     variants: Mutex<Vec<Variant>>,
@@ -62,8 +64,9 @@ impl SerialResult {
         picks: &mut Picks,
         planned: &[Draw],
     ) -> Option<Self> {
-        let end = replay(recipe, start.with_ids(planned), &order, picks)?;
-        let (mut rows, draws) = (Pattern::of(end.committed_rows()), end.draws().to_vec());
+        let (end, outcomes) = replay(recipe, start.with_ids(planned), &order, picks)?;
+        let (mut rows, draws) =
+            (Pattern::of(all_rows(&recipe.schema, &end, &outcomes)), end.draws().to_vec());
         for table in 0..recipe.schema.tables.len() {
             let old: Vec<Draw> = draws.iter().copied().filter(|draw| draw.table == table).collect();
             if old.is_empty() || planned.iter().any(|draw| draw.table == table) {
@@ -75,14 +78,11 @@ impl SerialResult {
                     ..*draw
                 };
                 let new: Vec<Draw> = old.iter().zip(1..).map(moved).collect();
-                if let Some(other) = replay(
-                    recipe,
-                    start.with_ids(&[planned, &new].concat()),
-                    &order,
-                    &mut picks.clone(),
-                ) && other.writers() == end.writers()
+                let start = start.with_ids(&[planned, &new].concat());
+                if let Some((other, outcomes)) = replay(recipe, start, &order, &mut picks.clone())
+                    && other.writers() == end.writers()
                 {
-                    rows.mark_ids(&old, &new, &other.committed_rows());
+                    rows.mark_ids(&old, &new, &all_rows(&recipe.schema, &other, &outcomes));
                 }
             }
         }
@@ -90,10 +90,16 @@ impl SerialResult {
             order,
             picks: picks.clone(),
             writers: end.writers(),
+            outcomes,
             rows,
             draws,
             variants: Mutex::default(),
         })
+    }
+
+    /// Returns a bit for each call of the order.
+    pub(super) fn calls(&self) -> u8 {
+        self.order.iter().fold(0, |calls, call| calls | 1 << call)
     }
 
     /// Returns the result of the same order with the `planned` ids.
@@ -133,8 +139,8 @@ pub(super) fn replay(
     mut server: Server,
     order: &[usize],
     picks: &mut Picks,
-) -> Option<Server> {
-    let mut made = 0;
+) -> Option<(Server, Vec<(usize, Outcome)>)> {
+    let (mut made, mut outcomes) = (0, Vec::new());
     let mut pick = |_: &Server, rows: usize| {
         if made == picks.len() {
             picks.push((0, rows));
@@ -144,8 +150,8 @@ pub(super) fn replay(
     };
     for &nth in order {
         let session = Session(nth as u32);
-        recipe.run_alone(nth, &mut server, session, &mut pick).ok()?;
+        outcomes.push((nth, recipe.run_alone(nth, &mut server, session, &mut pick).ok()?.1));
         server.disconnect(session);
     }
-    Some(server)
+    Some((server, outcomes))
 }

@@ -5,7 +5,7 @@ use std::fmt;
 use faultline_kernel::text::{Lang, fill};
 
 use super::rows::Row;
-use crate::tree::{Datum, Engine, Refusal};
+use crate::tree::{Contention, Datum, Engine, Refusal};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
@@ -97,15 +97,12 @@ impl Failure {
     }
 
     pub fn is_deadlock(&self) -> bool {
-        matches!(self.fault, Fault::Deadlock | Fault::UserLockDeadlock)
+        Contention::of(self.code()) == Some(Contention::Deadlock)
     }
 
     /// Tells whether this is PostgreSQL's 40001.
     pub fn is_serialization(&self) -> bool {
-        matches!(
-            self.fault,
-            Fault::ConcurrentUpdate | Fault::ConcurrentDelete | Fault::Dependencies
-        )
+        Contention::of(self.code()) == Some(Contention::Serialization)
     }
 
     fn wording(&self) -> (&'static str, &'static str) {

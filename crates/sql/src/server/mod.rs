@@ -27,6 +27,7 @@ mod triggers;
 mod unknown;
 mod unnoticed;
 mod view;
+mod writable;
 mod writers;
 
 use std::hash::{Hash, Hasher};
@@ -39,7 +40,7 @@ pub use ids::UnobservedIds;
 use litemap::LiteMap;
 pub use race::{Committed, Executed, Race, RaceKind, SqlHistory};
 use rows::{Rows, add};
-pub use rules::RuleInputs;
+pub use rules::{Reach, RuleInputs};
 use run::{Run, Wait};
 use transaction::{Connection, Running, Transaction};
 pub use view::{OtherLock, RowView, TableView};
@@ -125,7 +126,7 @@ impl Recipe {
             }
             let alone =
                 Recipe { programs: programs.next().into_iter().cloned().collect(), ..self.clone() };
-            match alone.run_alone(0, &mut server, OBSERVER, &mut |_, _| 0)? {
+            match alone.run_alone(0, &mut server, OBSERVER, &mut |_, _| 0)?.0 {
                 Ending::Committed => {}
                 Ending::RolledBack => {
                     let raise =

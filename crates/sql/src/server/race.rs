@@ -8,6 +8,7 @@ use faultline_kernel::Rare;
 use super::choice::Candidate;
 use super::rows::Spot;
 use super::{Answer, OBSERVER, Server};
+use crate::Finding;
 use crate::tree::{Action, Advisory, Expr, Recipe, Sql};
 
 /// A statement that has been answered.
@@ -194,6 +195,13 @@ impl Server {
 }
 
 impl Executed {
+    /// Says what a query has found, unless its values say that.
+    pub fn finding(&self) -> Option<Finding> {
+        let Answer::Rows(rows) = &self.answer else { return None };
+        let Some(row) = rows.first() else { return Some(Finding::Row(false)) };
+        Finding::of(&self.sql.command, row)
+    }
+
     fn has_written(&self) -> bool {
         self.sql.writes() && has_rows(&self.answer)
     }

@@ -41,7 +41,11 @@ impl Comparer<'_> {
     /// Compares two values. Without a `place`, they are inside values that are not computed.
     fn values(self, place: Option<Place>, [a, b]: [&Datum; 2], uuids: SameUuid) -> Likeness {
         let is_opaque = place.is_none_or(|(table, column)| {
-            self.schema.tables[table].columns[column].of_type == Type::Opaque
+            // The results of calls come after the tables.
+            self.schema
+                .tables
+                .get(table)
+                .is_some_and(|own| own.columns[column].of_type == Type::Opaque)
         });
         match (a, b) {
             (Datum::Uuid(..), Datum::Uuid(..)) if uuids(a, b, true) => Same,

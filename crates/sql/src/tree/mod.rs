@@ -1,6 +1,7 @@
 //! SQL after it was read: every name is resolved, and every type is checked.
 
 mod collation;
+mod contention;
 mod datum;
 mod likeness;
 mod nested;
@@ -20,6 +21,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 pub(crate) use collation::Collation;
+pub use contention::Contention;
 pub use datum::{Datum, Decimal};
 pub(crate) use likeness::{Comparer, Likeness, canonical_uuid};
 pub(crate) use nested::{Enclosing, Event, Moment, Triggers};

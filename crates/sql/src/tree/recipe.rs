@@ -28,6 +28,10 @@ pub enum Step {
     Resume(usize, Option<Vec<usize>>),
     /// Code that is refused only if a run reaches it.
     Refuse(Refusal),
+    /// A row that a call which only reads hands to its caller.
+    Output(Vec<Expr>),
+    /// The text of a statement that shapes what the caller gets, or `None` for an error that the code raises.
+    Report(Option<String>),
 }
 
 /// A transaction with the arguments of one `-- run:` line in place.
@@ -37,9 +41,24 @@ pub struct Program {
     pub listing: Vec<(u32, String)>,
     pub variables: Vec<String>,
     pub reads_row_count: bool,
+    /// Whether its `-- run:` line says that it is meant to be declined.
+    pub is_declined: bool,
     pub timing: Timing,
     /// The steps with their lines.
     pub steps: Vec<(u32, Step)>,
+}
+
+impl Program {
+    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.steps.iter().filter_map(|(_, step)| match step {
+            Step::Send(command, _) => Some(&**command),
+            _ => None,
+        })
+    }
+
+    pub fn only_reads(&self) -> bool {
+        !self.commands().any(Command::can_change)
+    }
 }
 
 /// A query that must find no committed row.
@@ -174,10 +193,7 @@ impl Recipe {
 
     /// Lists the statements of all calls.
     pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
-        self.programs.iter().flat_map(|program| &program.steps).filter_map(|(_, step)| match step {
-            Step::Send(command, _) => Some(&**command),
-            _ => None,
-        })
+        self.programs.iter().flat_map(Program::commands)
     }
 
     fn has_step(&self, test: fn(&Step) -> bool) -> bool {

@@ -364,6 +364,10 @@ pub struct Command {
     pub triggers: Vec<Triggers>,
     /// Whether it runs as its tables' owner, in a `SECURITY DEFINER` routine.
     pub runs_as_owner: bool,
+    /// Whether its rows are among the results of a call that only reads.
+    pub is_returned: bool,
+    /// Whether its one value is the condition of an `IF`.
+    pub is_condition: bool,
 }
 
 impl Command {
@@ -382,6 +386,8 @@ impl Command {
             snapshot_group: None,
             triggers: Vec::new(),
             runs_as_owner: false,
+            is_returned: false,
+            is_condition: false,
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Lists the parts of a statement, however deep they lie.
 
-use super::{Action, Expr, Op, Select, Source};
+use super::{Action, Advisory, Busy, Command, Contention, Expr, Op, Order, Select, Source};
 
 /// A table, and one of its columns.
 pub(crate) type Place = (usize, usize);
@@ -24,6 +24,27 @@ impl Expr {
             _ => Vec::new(),
         };
         std::iter::once(self).chain(inner.into_iter().flat_map(Expr::parts)).collect()
+    }
+}
+
+impl Command {
+    /// Tells whether the statement is a write, and not an `UPDATE` that only locks: `SET id = id`.
+    pub(crate) fn can_change(&self) -> bool {
+        let Action::Change(change) = &self.action else { return self.action.target().is_some() };
+        change.set.is_empty() || change.set.iter().any(|(own, value)| *value != Expr::Column(*own))
+    }
+
+    /// Tells whether its result is meant to depend on the locks of others, or on chance.
+    pub(crate) fn takes_what_is_free(&self) -> bool {
+        let varies = |query: &&Select| {
+            query.busy == Busy::SkipLocked || query.order.iter().any(Order::is_random)
+        };
+        matches!(self.action, Action::Advisory(Advisory::Lock { waits: false, .. }, _))
+            || self.action.queries().iter().any(varies)
+    }
+
+    pub(crate) fn catches_contention(&self) -> bool {
+        self.caught.iter().any(|prefix| Contention::is_caught_by(prefix))
     }
 }
 

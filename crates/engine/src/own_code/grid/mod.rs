@@ -12,7 +12,7 @@ use faultline_kernel::{Action, Span};
 use faultline_protocols::ledger::Law;
 use faultline_protocols::settings::Switch;
 use faultline_protocols::wallet::coverage::{Coverage, Warning};
-use faultline_protocols::wallet::{self, ISOLATION, ROW_COUNT, Refusal, ids};
+use faultline_protocols::wallet::{self, Contention, ISOLATION, ROW_COUNT, Refusal, ids};
 
 use crate::catalog::Setup;
 use crate::run::instruction::{Instruction, Rule, Trigger, Until};
@@ -50,6 +50,15 @@ pub enum Gap {
     OneCall,
     /// A call waits for a lock that nobody releases.
     Waits,
+}
+
+impl From<Contention> for Verdict {
+    fn from(contention: Contention) -> Verdict {
+        match contention {
+            Contention::Serialization => Verdict::Retry,
+            Contention::Deadlock => Verdict::Deadlock,
+        }
+    }
 }
 
 impl Verdict {
@@ -133,13 +142,13 @@ pub fn missing_logic(setup: &Setup) -> Vec<Warning> {
 }
 
 /// Lists the reasons why a search of the user's SQL that finds nothing proves nothing. Tries orders only until each
-/// rule has been put to the test.
+/// rule and each call has been put to the test.
 pub fn untested(setup: &Setup) -> Vec<Warning> {
     if setup.entry.id != wallet::OWN {
         return Vec::new();
     }
     let mut cell = Cell::new(setup.clone(), &[ROW_COUNT.name.into()], Limits::DEFAULT);
-    while cell.coverage.has_untested_rule() && cell.go_on() {}
+    while cell.coverage.lacks_witness() && cell.go_on() {}
     cell.warnings().into_iter().filter(Warning::voids_the_test).collect()
 }
 
@@ -286,8 +295,8 @@ impl Cell {
         self.warnings().iter().any(Warning::casts_doubt)
     }
 
-    /// Tells whether nothing broke, but a rule was never put to the test, or the SQL lacks the [logic](missing_logic)
-    /// in which the race would be.
+    /// Tells whether nothing broke, but a rule or a call was never put to the test, or the SQL lacks the
+    /// [logic](missing_logic) in which the race would be.
     pub fn is_untested(&self) -> bool {
         self.verdict().is_safe() && self.warnings().iter().any(Warning::voids_the_test)
     }

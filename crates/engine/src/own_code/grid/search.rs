@@ -146,6 +146,10 @@ impl CellSearch {
         let choices = choices(world);
         if choices.is_empty() {
             coverage.record_end(world);
+            self.note(
+                wallet::reported_contention(world).map_or(Verdict::Safe, Verdict::from),
+                last,
+            );
             self.compare_with_serial_orders(world, last);
             let payments = score(world).books.payments;
             if payments.iter().any(|it| it.settlement == Settlement::Open) {
@@ -290,7 +294,7 @@ fn world_bytes(length: usize) -> u64 {
     4096 + 2 * length as u64
 }
 
-/// Fires a timer and delivers all resulting messages. Returns the next world and the worst error that occurred.
+/// Fires a timer and delivers all resulting messages. Returns the next world, and the worst error that ends a call.
 fn make(
     before: &World,
     mut action: Action,
@@ -298,19 +302,15 @@ fn make(
 ) -> (World, Verdict) {
     let (mut world, mut worst) = (before.clone(), Verdict::Safe);
     while let Ok(outcome) = world.apply(&Step::now(action), &mut Rng::Least) {
-        for happening in &outcome.events {
-            let verdict = match happening {
-                Happening::Event(it) if *it.verb == event::DEADLOCKS => Verdict::Deadlock,
-                Happening::Event(it) if *it.verb == event::CONFLICTS => Verdict::Retry,
-                Happening::Event(it) if *it.verb == event::FAILS => Verdict::Error,
-                _ => continue,
-            };
-            worst = std::cmp::max_by_key(worst, verdict, Verdict::rank);
+        let fails = |happening: &Happening| matches!(happening, Happening::Event(own) if *own.verb == event::FAILS);
+        if outcome.events.iter().any(fails) {
+            worst = Verdict::Error;
         }
         after_step(&world);
         let Some((at, _)) = world.network().flights().next() else { break };
         action = Action::Deliver(at);
     }
+    let worst = wallet::contention(&world).map_or(worst, Verdict::from);
     (world, worst)
 }
 

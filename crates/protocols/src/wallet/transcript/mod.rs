@@ -7,7 +7,7 @@ use std::sync::Arc;
 use faultline_kernel::services::redis;
 use faultline_kernel::{Action, Fate, NodeId, Rng, Step};
 use faultline_sql::{Answer, Candidate, Datum, Level, Recipe, Server, Sql, SqlHistory};
-pub use faultline_sql::{Committed, Executed, Race, RaceKind};
+pub use faultline_sql::{Committed, Executed, Finding, Race, RaceKind};
 
 use super::app::Request;
 use super::database::{Memory, Stored, app_of, session};

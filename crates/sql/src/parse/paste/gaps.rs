@@ -32,6 +32,9 @@ fn sent(statement: &[Lexeme]) -> Option<&[Lexeme]> {
 }
 
 fn uses_any(step: &Step, variables: &[usize]) -> bool {
+    let is_used_in = |value: &Expr| {
+        value.any(&mut |part| matches!(part, Expr::Variable(slot) if variables.contains(slot)))
+    };
     match step {
         Step::Send(command, _) => {
             command.text.iter().filter_map(|(_, slot)| *slot).any(|slot| variables.contains(&slot))
@@ -39,11 +42,11 @@ fn uses_any(step: &Step, variables: &[usize]) -> bool {
         Step::Assign(_, value)
         | Step::Unless(value, _)
         | Step::Lock(value)
-        | Step::Unlock(value) => {
-            value.any(&mut |part| matches!(part, Expr::Variable(slot) if variables.contains(slot)))
-        }
+        | Step::Unlock(value) => is_used_in(value),
+        Step::Output(values) => values.iter().any(is_used_in),
         Step::Resume(_, row) => row.iter().flatten().any(|slot| variables.contains(slot)),
         Step::Return
+        | Step::Report(_)
         | Step::Autocommit(_)
         | Step::Mutex
         | Step::Enter

@@ -15,6 +15,7 @@ use super::handlers::Frame;
 use super::header::{Header, Language, Parameter};
 use super::nesting::Context;
 use super::phrase::{Phrase, begins, mentions, name_of};
+use super::results::{RESULTS, Reported};
 use super::syntax::{Body, Query, Statement, flattened};
 use super::triggers::TriggerRow;
 use super::unread::Needed;
@@ -35,6 +36,7 @@ pub(in crate::parse) struct Builder<'b> {
     /// The snapshot group of the statement at hand, if that calls functions.
     pub(super) snapshot_group: Option<usize>,
     pub(super) needed: Needed,
+    pub(super) reported: Reported,
     /// The names in scope. Its variables have the same slots as `variables`.
     pub(in crate::parse) names: Names,
     pub(super) variables: Vec<Variable>,
@@ -65,10 +67,19 @@ pub(super) fn program(
     values: &[Phrase],
     user: Option<&Lexeme>,
     listing: Vec<(u32, String)>,
+    keeps_results: bool,
 ) -> Read<Program> {
-    let (clash, body) = header.read_body(schema.engine, user)?;
+    let (clash, mut body) = header.read_body(schema.engine, user)?;
+    let mut wanted = routines.user_variables.clone();
+    if keeps_results {
+        wanted.extend(header.result_variables().into_iter().chain([RESULTS.to_owned()]));
+        if let (Language::Sql, Some((_, Statement::Sql(last)))) = (header.language, body.last_mut())
+        {
+            last.is_returned = header.returns_one || header.returns_rows;
+        }
+    }
     let statements = flattened(&body);
-    let needed = Needed::of(&statements, routines.user_variables.iter());
+    let needed = Needed::of(&statements, wanted.iter());
     let context = Context {
         stable_group: header.is_stable.then_some(0),
         user: user.cloned(),
@@ -111,6 +122,7 @@ impl<'b> Builder<'b> {
             context,
             snapshot_group: None,
             needed,
+            reported: Reported::default(),
             names: Names::default(),
             variables: Vec::new(),
             records: Vec::new(),
@@ -145,6 +157,7 @@ impl<'b> Builder<'b> {
             listing: self.listing,
             variables: self.variables.into_iter().map(|variable| variable.name).collect(),
             reads_row_count: reads_row_count || self.steps.iter().any(counts),
+            is_declined: false,
             timing: self.names.timing.get(),
             steps: self.steps,
         }
@@ -220,6 +233,7 @@ impl<'b> Builder<'b> {
         arguments: Vec<Option<Typed>>,
         statements: &[&Statement],
     ) -> Read<()> {
+        self.reported = Reported::of(self.header, statements);
         for (parameter, value) in self.header.parameters.iter().zip(arguments) {
             self.line = parameter.line;
             self.parameter(parameter, value, statements)
@@ -318,7 +332,10 @@ impl<'b> Builder<'b> {
             let jump = self.jump();
             self.returns.push(jump);
             return Ok(());
-        } else if self.is_atomic() {
+        } else if self.keeps_results() {
+            self.return_variables()?;
+        }
+        if self.is_atomic() {
             self.imply("COMMIT")?;
         }
         self.push(Step::Return);
@@ -358,6 +375,7 @@ impl<'b> Builder<'b> {
                 &[],
             );
         }
+        self.note_report(statement);
         match statement {
             Statement::Declare(name, of_type) => self.declare(name, of_type),
             // A loop sets it, whether or not anything reads it.

@@ -12,6 +12,7 @@ use super::phrase::{
     Phrase, begins, cut, eat, is_any, list, mentions, name_of, path, unexpected, variable, written,
 };
 use super::reach::Invocation;
+use super::results::RESULTS;
 use super::syntax::{Query, Statement, flattened};
 use super::unread::{Needed, has_table};
 use super::variables::COUNT;
@@ -338,7 +339,13 @@ impl<'b> Builder<'b> {
             last.into = if last.is_returned { Vec::new() } else { header.result_names(wanted) };
         }
         let statements = flattened(&body);
-        let needed = Needed::of(&statements, wanted.iter().chain(&self.routines.user_variables));
+        // The results of a MySQL procedure go to the client.
+        let sends = self.keeps_results() && !self.is_postgres() && !header.is_function;
+        let results = sends.then(|| RESULTS.to_owned());
+        let needed = Needed::of(
+            &statements,
+            wanted.iter().chain(&self.routines.user_variables).chain(&results),
+        );
         let arguments = self.arguments(header, call, &needed)?;
         let Some((mut callee, caller)) = self.lend(routine, needed)? else {
             return Ok(wanted.iter().map(|name| (name.clone(), self.add("", None))).collect());

@@ -71,8 +71,12 @@ impl<'b> Builder<'b> {
             // There, a failed statement keeps the rows that it has written so far.
             return unmodelled("FUNCTION / TRIGGER … HANDLER")
                 .map_err(|refusal| refusal.at(handler.line));
-        } else if depth == 0 && self.is_outermost() && for_errors.all(Handler::only_gives_up) {
-            // Any error rolls back and ends the call, so it may as well stay an error.
+        } else if depth == 0
+            && self.is_outermost()
+            && for_errors
+                .all(|own| own.only_gives_up() && !self.reported.is_hidden_by(own, &block.body))
+        {
+            // Any error rolls back and ends the call, and the caller learns of it. So it may as well stay an error.
             handlers
                 .retain(|handler| handler.conditions.iter().any(|known| known.covers(NOT_FOUND)));
         }
@@ -224,7 +228,10 @@ impl<'b> Builder<'b> {
                 });
             }
             Some((_, depth, nth)) => self.handle(depth, nth)?,
-            None => self.push(Step::Return),
+            None => {
+                self.note_error();
+                self.push(Step::Return);
+            }
         }
         Ok(())
     }

@@ -3,6 +3,7 @@
 //! A routine becomes the same steps as a `-- transaction:`, with the `BEGIN`, `SAVEPOINT` and `COMMIT` that its server
 //! implies. `header` and `syntax` read it, and `reach` finds those that can run. `builder` lowers it, with `variables`,
 //! `value`, `sql`, `handlers`, `loops`, `sums` and `cursors`. `calls` and `triggers` lay out one inside another, with `nesting`.
+//! `results` has what the caller gets.
 
 mod builder;
 mod calls;
@@ -14,6 +15,7 @@ mod loops;
 mod nesting;
 mod phrase;
 mod reach;
+mod results;
 mod sql;
 mod sums;
 mod syntax;
@@ -34,6 +36,7 @@ pub(super) use builder::Builder;
 use header::{Header, Language, routine_name, title};
 use phrase::{Phrase, begins, eat, is_any, name_of, unexpected, until};
 pub(super) use phrase::{lexed, written};
+pub(super) use results::with_results_of_reads;
 pub(super) use value::query_for;
 
 /// Returns the name of the routine that a statement creates, and the statement from its kind on.
@@ -174,7 +177,7 @@ impl<'l> Routines<'l> {
     /// Splits a `-- run:` line into the name and what follows it. No server reads that line, so its name needs no quotes.
     fn invoked(&self, head: &Lexeme) -> Option<(String, Vec<Lexeme>)> {
         let lexemes = lexed(&head.text, head.line, self.engine).ok()?;
-        let mut rest = *lexer::statements(&lexemes).first()?;
+        let mut rest = *lexer::statements(lexer::marked_call(&lexemes).0).first()?;
         ["SELECT * FROM", "SELECT", "CALL"].iter().any(|words| eat(&mut rest, words));
         let name = routine_name(&mut rest).ok()?;
         let alike = self.definitions.iter().filter(|(known, _)| known.eq_ignore_ascii_case(&name));
@@ -320,14 +323,10 @@ impl<'l> Routines<'l> {
         };
         let values = header.values(arguments).map_err(|refusal| refusal.at(run.line))?;
         refuse_definitions(&header.body)?;
-        let program = builder::program(
-            schema,
-            self,
-            header,
-            &values,
-            user,
-            listing(self.text, &routine.ends()),
-        )
+        let program = with_results_of_reads(|keeps_results| {
+            let listing = listing(self.text, &routine.ends());
+            builder::program(schema, self, header, &values, user, listing, keeps_results)
+        })
         .map_err(|refusal| refusal.at(routine.definition[0].line))?;
         Ok(Some(Program { title: format!("{}({})", header.title, spelled(arguments)), ..program }))
     }

@@ -221,16 +221,23 @@ impl<'b> Builder<'b> {
         if query.is_returned && query.into.is_empty() && self.needed.has(HAS_ROW) {
             return self.keep_returned(query);
         }
-        self.with_calls(&query.sql, !query.into.is_empty(), |builder, sql| {
-            builder.plain_query(&Query { sql: sql.to_vec(), ..query.clone() })
-        })
+        self.with_calls(
+            &query.sql,
+            !query.into.is_empty() || self.returns(query),
+            |builder, sql| builder.plain_query(&Query { sql: sql.to_vec(), ..query.clone() }),
+        )
     }
 
     /// Lowers a statement that calls no routine.
     fn plain_query(&mut self, query: &Query) -> Read<()> {
         let is_postgres = self.is_postgres();
         if query.is_output() {
-            query.output_values()?.into_iter().try_for_each(|value| self.check_unread(value))?;
+            let values = query.output_values()?.into_iter();
+            values.clone().try_for_each(|value| self.check_unread(value))?;
+            if self.returns(query) {
+                let row = values.map(|value| Ok(self.computed(value)?.0)).collect::<Read<_>>()?;
+                self.push(Step::Output(row));
+            }
             return self.count_fixed(if is_postgres { 1 } else { -1 });
         } else if let (Some(value), [name]) = (query.bare_items(), &query.into[..])
             && !self.needs_server(value)
@@ -248,11 +255,12 @@ impl<'b> Builder<'b> {
         }
         let is_select = begins(&query.sql, "SELECT");
         let (mut command, kinds) = self.lowered(&query.sql).or_else(|refusal| {
-            let plainer = self.without_unread_items(query);
+            let plainer = if self.returns(query) { None } else { self.without_unread_items(query) };
             plainer.and_then(|sql| self.lowered(&sql).ok()).ok_or(refusal)
         })?;
         let into = self.targets(&query.into, |it| it.labels_of(&query.sql, &command.action))?;
         let keeps = !into.is_empty();
+        command.is_returned = is_select && self.returns(query);
         command.sets_user_variables = keeps && !is_postgres;
         // `@name := …` and `RETURN QUERY` take any number of rows.
         let keeps_one = keeps && !query.keeps_last_row && !query.is_returned;

@@ -12,6 +12,7 @@ use super::calls::HAS_ROW;
 use super::cursors::Cursor;
 use super::header::Language;
 use super::phrase::{Phrase, begins, find, is_any, list, name_of, unexpected, until, written};
+use super::results::RESULTS;
 use super::syntax::{Query, Statement};
 use super::{Read, unmodelled};
 
@@ -202,7 +203,9 @@ impl Needed {
             for statement in statements.iter().rev() {
                 let read = match statement {
                     Statement::Sql(query)
-                        if !query.is_output() || query.is_returned && needed.has(HAS_ROW) =>
+                        if !query.is_output()
+                            || needed.has(RESULTS)
+                            || query.is_returned && needed.has(HAS_ROW) =>
                     {
                         vec![&query.sql[..]]
                     }

@@ -148,13 +148,27 @@ impl Builder<'_> {
                 self.land(&std::mem::take(&mut misses));
             }
             for part in parts(alternative, "AND") {
+                let start = self.steps.len();
                 let holds = self.schema.condition(self.value(part, None)?);
                 let holds = holds.map_err(|refusal| refusal.within(spelled(part)))?;
+                self.mark_condition(start, &holds);
                 misses.push(self.unless(holds));
             }
         }
         self.land(&hits);
         Ok(misses)
+    }
+
+    /// Marks the query from a step on, if any, whose value is the whole condition.
+    fn mark_condition(&mut self, start: usize, condition: &Expr) {
+        for (_, step) in &mut self.steps[start..] {
+            if let Step::Send(command, into) = step
+                && matches!(into[..], [slot] if *condition == Expr::Variable(slot))
+                && let Some(command) = command.get_mut()
+            {
+                command.is_condition = true;
+            }
+        }
     }
 
     pub(super) fn set(&mut self, name: &str, value: Phrase) -> Read<()> {

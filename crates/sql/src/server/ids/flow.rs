@@ -116,7 +116,9 @@ impl Flow<'_> {
                     jumps.extend(self.last_inserts.iter().map(|origin| (*target, *origin)));
                 }
                 Step::Lock(name) | Step::Unlock(name) => self.observe([name], scope),
+                Step::Output(values) => _ = self.origins(values, scope),
                 Step::Return
+                | Step::Report(_)
                 | Step::Autocommit(_)
                 | Step::Mutex
                 | Step::Enter

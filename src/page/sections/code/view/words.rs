@@ -59,9 +59,11 @@ static SQL: EditorTexts = EditorTexts {
     ),
     details: Text::new(
         "`SELECT … INTO :name` keeps a value, and `IF … THEN … END IF` decides, as your application would. \
-         `IF NOT FOUND` (in MySQL, `IF ROW_COUNT() = 0`) tests for no row. A line that ends in `-- postgres` or `-- mysql` is for that database alone.",
+         `IF NOT FOUND` (in MySQL, `IF ROW_COUNT() = 0`) tests for no row. End a `-- run:` line with `declined` if that \
+         call is meant to change nothing. A line that ends in `-- postgres` or `-- mysql` is for that database alone.",
         "`SELECT … INTO :name` 保存查到的值，`IF … THEN … END IF` 相当于应用代码里的判断。`IF NOT FOUND`（MySQL 写作 \
-         `IF ROW_COUNT() = 0`）判断影响行数是否为 0。以 `-- postgres` 或 `-- mysql` 结尾的行只用于那种数据库。",
+         `IF ROW_COUNT() = 0`）判断影响行数是否为 0。如果某次调用本来就该被拒绝，请在它的 `-- run:` 行末尾加上 `declined`。\
+         以 `-- postgres` 或 `-- mysql` 结尾的行只用于那种数据库。",
     ),
 };
 
