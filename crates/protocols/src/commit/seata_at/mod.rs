@@ -34,7 +34,8 @@
 //! | here | in Seata |
 //! | --- | --- |
 //! | the coordinator syncs every write | the default file store flushes later (`FlushDiskMode`) |
-//! | after a restart, a rollback goes on at once | once the transaction is 130 s old (`handleRollbackingByScheduled`) |
+//! | after a restart, a rollback goes on at once | once the transaction is 130 s old, or 70 s from 2.5.0 on (`handleRollbackingByScheduled`) |
+//! | the caller waits for the rollback, and hears whether it failed | it gets the same exception either way; only a `FailureHandler` can tell, and only of the first attempt (`GlobalTransactionalInterceptorHandler`) |
 //! | a failed rollback and its locks outlast a restart | not with the file store (`SessionHolder.reload`) |
 //! | a conflict with a rollback is retried | an explicit local transaction fails at once (`LockKeyConflictFailFast`) |
 //! | other payments wait for the global lock | they fail after 30 retries (`LockRetryController`) |
