@@ -5,6 +5,7 @@ import { device, follow, lang, redraw, say } from "./room.js";
 const says = {
   waits: say("You are in. Waiting for the trainer.", "已加入课堂，请等待讲师。"),
   away: say("No connection to the trainer's computer. Trying again…", "与讲师的电脑失去连接，正在重试…"),
+  held: say("The server has restarted. Waiting for the trainer's page…", "服务器已重启，正在等待讲师的页面连上…"),
   none: say("There is no class here.", "这里没有正在进行的课堂。"),
   full: say("This class has no room for another phone. Please raise your hand instead.", "手机数量已达上限，请举手投票。"),
   sending: say("Sending your vote…", "正在提交投票…"),
@@ -29,14 +30,14 @@ const space = say(" ", ""); // after a colon
 const [main, state] = [document.querySelector("main"), document.getElementById("state")];
 
 let seen; // what the trainer shows
-let mine = {}; // the last choice made here: { question, choice, isIn }; `isIn` once the server has it
+let mine = {}; // the last choice made here: { question, choice, isIn, isOwn }; `isIn` once the server has it, `isOwn` unless another tab made it
 let isSending = false;
 
 const hasChosen = () => mine.question === seen.question;
 const isOwed = () => hasChosen() && !mine.isIn;
 
 function vote(choice) {
-  mine = { question: seen.question, choice };
+  mine = { question: seen.question, choice, isOwn: true };
   draw();
   main.querySelector("[aria-pressed=true]").focus({ preventScroll: true });
   send();
@@ -127,14 +128,16 @@ function draw() {
 addEventListener("handed", () => seen.drill?.open && draw());
 follow(
   (shown) => {
+    if (mine.isOwn && shown.start !== seen.start) mine.isIn = false; // a restart may have lost the last change
     seen = shown;
     if (seen.title[lang] && !hasChosen()) mine = {}; // the server keeps it, and a later class must not get it
     hear(seen.drill);
     const isKnown = seen.mine != null && (!isOwed() || (seen.phase !== "open" && seen.mine === mine.choice));
-    if (isKnown) mine = { question: seen.question, choice: seen.mine, isIn: true }; // also from before a reload, or from another tab
+    const isOwn = hasChosen() && mine.isOwn && mine.choice === seen.mine;
+    if (isKnown) mine = { question: seen.question, choice: seen.mine, isIn: true, isOwn }; // also from before a reload, or from another tab
     else if (hasChosen() && seen.phase === "open") mine.isIn = false; // the server was restarted, or the vote was lost
     draw();
     send();
   },
-  (status) => (state.textContent = { 404: says.none, 405: says.none, 503: says.full }[status] ?? says.away),
+  (status) => (state.textContent = { 404: says.none, 405: says.none, 503: says.full, held: says.held }[status] ?? says.away),
 );

@@ -21,7 +21,7 @@ export function redraw(element, children) {
   if (!drawn.isEqualNode(element)) element.replaceChildren(...drawn.childNodes);
 }
 
-/** `see` gets what is shown now, and whenever that changes; `miss` the status of an answer that has nothing. */
+/** `see` gets what is shown now, and whenever that changes; `miss` the status of an answer that has nothing, or "held". */
 export async function follow(see, miss) {
   let tag = ""; // the version of what was seen
   let waiting;
@@ -39,7 +39,9 @@ export async function follow(see, miss) {
       if (status === 503 && text !== "full") status = undefined; // a proxy's answer: the server is away
       const told = JSON.parse(text);
       if (!told.seen) throw new Error(text);
-      see({ ...told.seen, takeHome: told.takeHome });
+      // A restarted server may show an old slide until the trainer's page is back.
+      if (told.isHeld) miss("held");
+      else see({ ...told.seen, takeHome: told.takeHome, start: told.start });
       ({ tag } = told);
       pause = 1;
     } catch {

@@ -10,6 +10,11 @@ use super::goal::GoalSlide;
 use super::lead::Lead;
 use super::results::Tally;
 
+/// The header in which a trainer's page names the start of the server that it has greeted.
+pub(crate) const START_HEADER: &str = "faultline-start";
+/// The text with which a server refuses an old secret, if it will not take that page's backup either.
+pub(crate) const ANOTHER_CLASS: &str = "another class";
+
 /// Returns the URL of the site at one of the students' addresses, with a final slash.
 pub(crate) fn site_at(address: &str) -> String {
     if address.ends_with('/') { address.into() } else { format!("http://{address}/") }
@@ -139,6 +144,8 @@ pub(crate) struct ClassReport {
     pub(crate) students: Vec<String>,
     /// The URL of a permanent copy of the site.
     pub(crate) take_home: Option<String>,
+    /// While the server cannot save the class: the number of changes since its start.
+    pub(crate) unsaved: Option<u64>,
 }
 
 /// The number of connected phones, and their votes on the current question.

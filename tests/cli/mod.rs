@@ -1,5 +1,6 @@
 //! The command line, run as a program.
 
+mod class_server;
 mod code;
 mod commands;
 mod crash_saving;
@@ -38,6 +39,7 @@ mod sql_witness;
 #[cfg(target_os = "linux")]
 mod terminal;
 mod transfer;
+mod unsaved_class;
 mod weak_spots;
 mod why;
 mod workers;

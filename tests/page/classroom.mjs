@@ -1,9 +1,9 @@
 // The server of a class, and its devices.
 import { spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { createInterface } from "node:readline";
-import { atRest, dist, expect, faultline, launch } from "./harness.mjs";
+import { TIMEOUT, atRest, dist, expect, faultline, launch } from "./harness.mjs";
 
 const saved = mkdtempSync(`${tmpdir()}/faultline-classes-`);
 process.on("exit", () => rmSync(saved, { recursive: true, force: true }));
@@ -24,6 +24,13 @@ export async function begin(port = "0", ...options) {
   }
   const { trainer, students, direct = trainer } = links;
   return { trainer, students, port: new URL(direct).port, stop };
+}
+
+/** Makes saving fail on a port, also for root: a folder takes the name of the file's draft. Returns a function that ends this. */
+export async function fillDisk(port) {
+  const draft = `${saved}/faultline/classes/127.0.0.1-${port}.new`;
+  await expect(() => mkdirSync(draft)).toPass({ timeout: TIMEOUT }); // the server may be writing just now
+  return () => rmSync(draft, { recursive: true });
 }
 
 /** Starts a browser that ends with the test `t`. Returns a function that opens an address on a new device. */

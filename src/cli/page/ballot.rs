@@ -1,6 +1,7 @@
 //! The votes of a class on one asking of a question.
 
 use std::collections::BTreeMap;
+use std::mem;
 
 use serde::{Deserialize, Serialize};
 
@@ -16,6 +17,9 @@ pub(super) struct Ballot {
     /// Each device's last choice.
     #[serde(rename = "choices")]
     choices: BTreeMap<String, usize>,
+    /// The number of votes taken, changed ones included. It tells which of two copies is the later.
+    #[serde(rename = "revision", default)]
+    revision: u64,
     /// Whether the class has voted and then seen the answer. A question that the trainer has skipped stays open.
     #[serde(rename = "is_answered")]
     pub(super) is_answered: bool,
@@ -37,8 +41,36 @@ impl Ballot {
         let has_room = self.choices.len() < MOST_PHONES || self.choices.contains_key(device);
         if has_room {
             self.choices.insert(device.into(), choice);
+            self.revision += 1;
         }
         has_room
+    }
+
+    /// Adds another copy of this ballot, from a room at an earlier screen. An answered ballot gains no votes.
+    pub(super) fn merge(&mut self, mut other: Ballot) {
+        let tally = [other.tally.take(), self.tally.take()].into_iter().flatten().reduce(
+            |mut earlier, later| {
+                earlier.update(later);
+                earlier
+            },
+        );
+        if (other.is_answered, other.revision) > (self.is_answered, self.revision) {
+            mem::swap(self, &mut other);
+        }
+        self.tally = tally;
+        for (device, choice) in other.choices {
+            if !self.is_answered && !self.choices.contains_key(&device) {
+                self.vote(&device, choice);
+            }
+        }
+    }
+
+    pub(super) fn has_votes_of(&self, other: &Ballot) -> bool {
+        self.choices == other.choices
+    }
+
+    pub(super) fn forget_votes(&mut self) {
+        *self = Ballot { tally: self.tally.take(), ..Ballot::default() };
     }
 
     pub(super) fn choice_of(&self, device: &str) -> Option<usize> {

@@ -5,6 +5,7 @@
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -18,45 +19,57 @@ use axum::{Json, Router};
 use serde::Deserialize;
 use tokio::sync::watch;
 
-use super::ClassOptions;
 use super::exercise::{self, Queue};
 use super::room::Room;
 use super::store::{Saved, Store};
-use crate::class::screen::{ClassReport, Shown, site_at};
+use super::{ClassOptions, backup};
+use crate::class::screen::{ClassReport, START_HEADER, Shown, site_at};
 
 /// The longest time that a poll waits for an update. Proxies close longer requests.
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
 /// The maximum size of a request's body. The longest part of a lesson has a few thousand bytes.
 const MOST_BYTES: usize = 64 * 1024;
+/// The time after a start within which all of the trainer's open pages have been in touch. They poll more than twice as often.
+const RECONNECT: Duration = Duration::from_secs(1);
 
 pub(super) struct ClassServer {
     secret: String,
     /// A random id that distinguishes this class from earlier classes.
-    id: String,
+    pub(super) id: String,
+    /// A random id that is new after each restart.
+    pub(super) start: String,
     begun: Instant,
     room: Mutex<Room>,
     pub(super) queue: Queue,
-    /// The room's current version. A change wakes the phones' waiting polls.
+    /// The number of times that the phones' screen has changed since the start. A change wakes their waiting polls.
     news: watch::Sender<u64>,
     at: SocketAddr,
     /// The addresses at which students reach the server.
     students: Vec<String>,
     options: ClassOptions,
     store: Option<Mutex<Store>>,
+    /// Whether the last attempt to save the class has succeeded.
+    is_saved: AtomicBool,
     is_resumed: bool,
+    /// See [`Saved::is_stand_in`].
+    is_stand_in: bool,
+    /// Whether phones wait for the trainer's page after a restart. A question that is open in the file may have been
+    /// answered since, and only that page knows.
+    is_held: AtomicBool,
 }
 
 impl ClassServer {
     /// Creates a class with a random secret and id. The trainer reaches it at `at`, and the students at `hosts`.
     pub(super) fn new(at: SocketAddr, hosts: &[Ipv4Addr]) -> io::Result<ClassServer> {
         let random = || getrandom::u64().map(|it| format!("{it:016x}")).map_err(io::Error::other);
-        let (secret, id) = (random()?, random()?);
+        let (secret, id, start) = (random()?, random()?, random()?);
         let students = hosts.iter().map(|host| format!("{host}:{}", at.port())).collect();
         let (begun, room, news) = (Instant::now(), Mutex::default(), watch::Sender::new(0));
-        let (queue, options, store, is_resumed) = Default::default();
+        let (queue, options, store, is_saved, is_resumed, is_held) = Default::default();
         Ok(ClassServer {
             secret,
             id,
+            start,
             begun,
             room,
             queue,
@@ -65,37 +78,52 @@ impl ClassServer {
             students,
             options,
             store,
+            is_saved,
             is_resumed,
+            is_stand_in: true,
+            is_held,
         })
     }
 
     pub(super) fn with(self, options: &ClassOptions) -> ClassServer {
         let students = options.public_url.clone().map_or(self.students, |url| vec![url]);
-        ClassServer { students, options: options.clone(), ..self }
+        ClassServer { students, options: options.clone(), is_stand_in: !options.new_class, ..self }
     }
 
     /// Saves the class in a folder from now on. With `may_resume`, a class that was interrupted there goes on.
-    pub(super) fn kept_in(mut self, folder: &Path, may_resume: bool) -> ClassServer {
-        let store = Store::new(folder, self.at);
-        if may_resume && let Some(Saved { secret, id, mut room }) = store.interrupted() {
+    /// Without it, this fails if a restart would still find that class.
+    pub(super) fn kept_in(mut self, folder: &Path, may_resume: bool) -> io::Result<ClassServer> {
+        let mut store = Store::new(folder, self.at);
+        if may_resume && let Some(Saved { secret, id, mut room, is_stand_in }) = store.interrupted()
+        {
             room.migrate();
-            self.news.send_replace(room.version);
-            self = ClassServer { secret, id, room: Mutex::new(room), is_resumed: true, ..self };
+            let room = Mutex::new(room);
+            self = ClassServer { secret, id, room, is_stand_in, is_resumed: true, ..self };
+            self.set_held(true);
         }
-        self.store = Some(Mutex::new(store));
-        self.save();
-        self
+        if !self.save_to(&mut store) && !may_resume {
+            store.remove_interrupted()?;
+            self.save_to(&mut store);
+        }
+        Ok(ClassServer { store: Some(Mutex::new(store)), ..self })
     }
 
-    /// Blocks until all changes so far are in the file.
+    /// Blocks until all changes so far are in the file, or that has failed.
     pub(super) fn save(&self) {
-        let Some(store) = &self.store else { return };
-        let mut store = store.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(store) = &self.store {
+            self.save_to(&mut store.lock().unwrap_or_else(PoisonError::into_inner));
+        }
+    }
+
+    fn save_to(&self, store: &mut Store) -> bool {
         let changes = self.room().changes;
-        store.save(changes, || {
-            let (secret, id) = (self.secret.clone(), self.id.clone());
-            Ok(serde_json::to_vec(&Saved { secret, id, room: &*self.room() })?)
+        let is_saved = store.save(changes, || {
+            let (secret, id, is_stand_in) =
+                (self.secret.clone(), self.id.clone(), self.is_stand_in);
+            Ok(serde_json::to_vec(&Saved { secret, id, room: &*self.room(), is_stand_in })?)
         });
+        self.is_saved.store(is_saved, Ordering::Relaxed);
+        is_saved
     }
 
     /// Lists the links, and says whether the class is new.
@@ -123,7 +151,8 @@ impl ClassServer {
             lines += &format!("take home {copy}\n");
         }
         if self.is_resumed {
-            lines += "The last class goes on, with the same links and scores. For a new class, add --new-class.\n";
+            lines += "The last class goes on, with the same links, and the scores that were last saved. \
+                      If saving failed, the trainer's browser brings back the rest. For a new class, add --new-class.\n";
         } else if self.store.is_some() {
             let port = self.at.port();
             let without = if self.options.new_class { " and without --new-class" } else { "" };
@@ -143,7 +172,30 @@ impl ClassServer {
         self.begun.elapsed()
     }
 
-    fn is_trainer(&self, headers: &HeaderMap) -> bool {
+    /// Tells whether this class has not begun, and nobody has asked for a new one.
+    pub(super) fn is_vacant(&self) -> bool {
+        self.is_stand_in && self.room().version == 0
+    }
+
+    pub(super) fn is_held(&self) -> bool {
+        self.is_held.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn set_held(&self, is_held: bool) {
+        if self.is_held.swap(is_held, Ordering::Relaxed) != is_held {
+            self.wake_phones();
+        }
+    }
+
+    pub(super) fn wake_phones(&self) {
+        self.news.send_modify(|count| *count += 1);
+    }
+
+    fn tag(&self, news: u64) -> String {
+        format!("{}-{news}", self.start)
+    }
+
+    pub(super) fn is_trainer(&self, headers: &HeaderMap) -> bool {
         let said = headers.get(AUTHORIZATION).and_then(|said| said.to_str().ok());
         said.and_then(|said| said.strip_prefix("Bearer ")) == Some(&self.secret)
     }
@@ -154,11 +206,26 @@ pub(super) fn routes(class: Arc<ClassServer>) -> Router {
         .route("/class", get(|| async { Redirect::temporary("static/class.html") }))
         .route("/class/", get(|| async { Redirect::temporary("../static/class.html") }))
         .route("/class/now", get(now).put(show))
+        .route("/class/start", get(backup::greet))
+        .route("/class/backup", get(backup::hand_out).put(backup::take_back))
         .route("/class/vote", post(vote))
         .route("/class/solution", post(exercise::hand_in))
         .layer(DefaultBodyLimit::max(MOST_BYTES))
         .route_layer(middleware::from_fn_with_state(Arc::clone(&class), save_before_answering))
+        .route_layer(middleware::from_fn_with_state(Arc::clone(&class), report_restart))
         .with_state(class)
+}
+
+/// Refuses a request that was meant for the server before a restart, so that the page first returns its backup.
+async fn report_restart(
+    State(class): State<Arc<ClassServer>>,
+    request: Request,
+    next: Next,
+) -> Response {
+    if request.headers().get(START_HEADER).is_some_and(|start| *start != class.start) {
+        return StatusCode::PRECONDITION_FAILED.into_response();
+    }
+    next.run(request).await
 }
 
 /// Delays a response until the class is saved, so that a restart loses nothing that was acknowledged.
@@ -194,11 +261,17 @@ async fn now(
 ) -> Response {
     let fresh = [(CACHE_CONTROL, "no-store")];
     if class.is_trainer(&headers) {
+        // A page asks for the report only after it has sent its backup and its screens.
+        if class.now() >= RECONNECT {
+            class.set_held(false);
+        }
+        let room = class.room();
         let reply = ClassReport {
+            unsaved: (!class.is_saved.load(Ordering::Relaxed)).then_some(room.changes),
             server: class.id.clone(),
             students: class.students.clone(),
             take_home: class.options.take_home_url.clone(),
-            ..class.room().report(class.now())
+            ..room.report(class.now())
         };
         return (fresh, Json(reply)).into_response();
     }
@@ -214,13 +287,15 @@ async fn now(
         return (StatusCode::SERVICE_UNAVAILABLE, "full").into_response();
     }
     let mut news = class.news.subscribe();
-    let is_new = news.wait_for(|version| asked.after != format!("{}-{version}", class.id));
+    let is_new = news.wait_for(|news| asked.after != class.tag(*news));
     // After a time-out, the phone gets the unchanged state.
     let _ = tokio::time::timeout(LONGEST_WAIT, is_new).await;
     let mut room = class.room();
-    let tag = format!("{}-{}", class.id, room.version);
+    let tag = class.tag(*class.news.borrow());
     let (seen, take_home) = (room.see(&asked.device, class.now()), &class.options.take_home_url);
-    let reply = serde_json::json!({ "tag": tag, "seen": seen, "takeHome": take_home });
+    let reply = serde_json::json!({
+        "tag": tag, "start": class.start, "isHeld": class.is_held(), "seen": seen, "takeHome": take_home
+    });
     (fresh, Json(reply)).into_response()
 }
 
@@ -237,9 +312,8 @@ async fn show(
     if !class.is_trainer(&headers) {
         return StatusCode::FORBIDDEN;
     }
-    let mut room = class.room();
-    if room.show(shown) {
-        class.news.send_replace(room.version);
+    if class.room().show(shown) {
+        class.wake_phones();
     }
     StatusCode::NO_CONTENT
 }
@@ -255,6 +329,9 @@ async fn vote(State(class): State<Arc<ClassServer>>, Json(vote): Json<Vote>) -> 
     let Vote { device, question, choice } = vote;
     if !is_device(&device) {
         return StatusCode::BAD_REQUEST;
+    }
+    if class.is_held() {
+        return StatusCode::SERVICE_UNAVAILABLE;
     }
     let is_counted = class.room().vote(&device, &question, choice, class.now());
     if is_counted { StatusCode::NO_CONTENT } else { StatusCode::CONFLICT }

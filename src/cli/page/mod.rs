@@ -1,5 +1,6 @@
 //! The page on a local port: `serve page`, and `faultline` alone.
 
+mod backup;
 mod ballot;
 mod class;
 #[cfg(test)]
@@ -75,8 +76,8 @@ pub(super) fn serve_class(
     }
     let mut class = ClassServer::new(at, &networks.students)?.with(options);
     match store::folder() {
-        Some(folder) => class = class.kept_in(&folder, port != 0 && !options.new_class),
-        None => super::complain("a restart would lose this class: set HOME or XDG_STATE_HOME"),
+        Some(folder) => class = class.kept_in(&folder, port != 0 && !options.new_class)?,
+        None => super::complain("cannot save this class: set HOME or XDG_STATE_HOME"),
     }
     print!("{}", class.invitation());
     if let Some(choice) = networks.choice() {

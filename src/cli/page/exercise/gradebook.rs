@@ -94,6 +94,18 @@ impl Gradebook {
         self.0.drain(..self.0.len().saturating_sub(MOST_EXERCISES));
     }
 
+    /// Adds a copy from an earlier screen. Of two records of one exercise, the one with more work stays.
+    pub(in crate::cli::page) fn merge(&mut self, earlier: Gradebook) {
+        for record in earlier.0.into_iter().rev() {
+            match self.0.iter_mut().find(|own| (&own.id, own.round) == (&record.id, record.round)) {
+                Some(own) if record.work() > own.work() => *own = record,
+                Some(_) => {}
+                None => self.0.insert(0, record),
+            }
+        }
+        self.0.drain(..self.0.len().saturating_sub(MOST_EXERCISES));
+    }
+
     /// Notes a device's work, and tells whether it has solved the exercise. `None`: the exercise is over, or full.
     pub(in crate::cli::page) fn begin(&mut self, work: &Work, device: &str) -> Option<bool> {
         let ExerciseRecord { devices, efforts, goal, .. } =
@@ -174,6 +186,14 @@ impl Gradebook {
 }
 
 impl ExerciseRecord {
+    /// Returns a number that grows with all that is recorded: a start, a hint, a pick, a try or a solution.
+    fn work(&self) -> usize {
+        let solved = self.devices.values().flatten().count();
+        let efforts: usize = self.efforts.values().map(|effort| effort + 1).sum();
+        let tries = self.goal.as_ref().map_or(0, |goal| goal.counts().tries);
+        self.devices.len() + solved + efforts + tries
+    }
+
     fn counts(&self) -> Option<SolutionCounts> {
         let ExerciseRecord { id, round, devices, groups, efforts, goal } = self;
         if let Some(goal) = goal {

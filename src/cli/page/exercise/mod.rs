@@ -98,7 +98,7 @@ pub(super) async fn hand_in(
     if sent.work.solution.len() > MOST_BYTES {
         return StatusCode::PAYLOAD_TOO_LARGE;
     }
-    if class.room().see(&sent.device, class.now()).is_none() {
+    if class.is_held() || class.room().see(&sent.device, class.now()).is_none() {
         return StatusCode::SERVICE_UNAVAILABLE;
     }
     let Some(has_solved) = class.room().exercises_mut().begin(&sent.work, &sent.device) else {

@@ -17,7 +17,7 @@ impl TempFolder {
     }
 
     fn start_at(&self, at: &str, may_resume: bool) -> ClassServer {
-        ClassServer::new(at.parse().unwrap(), &[]).unwrap().kept_in(&self.0, may_resume)
+        ClassServer::new(at.parse().unwrap(), &[]).unwrap().kept_in(&self.0, may_resume).unwrap()
     }
 
     fn resumes(&self) -> bool {
@@ -114,6 +114,22 @@ fn a_damaged_file_gives_way_to_a_new_class_and_an_unwritable_one_stops_nothing()
         assert_eq!([folder.resumes(), folder.resumes()], [false, true]);
     }
     assert!(!TempFolder(folder.file().join("below a file")).resumes());
+}
+
+#[test]
+fn a_new_class_that_can_neither_be_saved_nor_remove_the_last_one_does_not_begin() {
+    let folder = TempFolder::new("stuck");
+    // Not even root can remove a folder as a file.
+    let stuck = folder.0.join("0.0.0.0-8080.json");
+    fs::create_dir_all(&stuck).unwrap();
+    folder.start(false);
+    let later = SystemTime::now() + Duration::from_secs(1);
+    File::options().write(true).open(folder.file()).unwrap().set_modified(later).unwrap();
+    fs::create_dir(folder.file().with_extension("new")).unwrap();
+
+    let class = ClassServer::new("127.0.0.1:8080".parse().unwrap(), &[]).unwrap();
+    let why = class.kept_in(&folder.0, false).err().unwrap().to_string();
+    assert!(why.starts_with("cannot remove the last class") && why.contains("--port"), "{why}");
 }
 
 #[cfg(unix)]

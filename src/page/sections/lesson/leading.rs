@@ -39,7 +39,7 @@ impl RunScreen {
         report: &str,
         is_shown: bool,
     ) {
-        let ClassReport { server, shown, counted, rows, standing, students, take_home } =
+        let ClassReport { server, shown, counted, rows, standing, students, take_home, .. } =
             json::read(report).unwrap_or_default();
         if cx.classroom.class.is_none()
             && (self.run(cx).is_at_prologue() || is_shown && self.is_at_opening(cx))

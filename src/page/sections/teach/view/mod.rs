@@ -1,6 +1,7 @@
 //! The components of Teach.
 
 pub(crate) mod agenda;
+mod backup;
 pub(crate) mod class;
 pub(crate) mod connection;
 mod countdown;

@@ -3,6 +3,8 @@
 //! The room knows nothing of lessons. The trainer's page always sends everything that phones show, so a repeated
 //! message does no harm. Phones get the right answer only after the run has revealed it.
 
+mod merge;
+
 use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
@@ -66,6 +68,7 @@ pub(super) struct Room {
     /// Whether the course's closing slide was shown, and no question since.
     #[serde(rename = "has_ended")]
     pub(super) has_ended: bool,
+    /// The number of screens that were shown.
     #[serde(rename = "version")]
     pub(super) version: u64,
     #[serde(rename = "phones")]
