@@ -26,6 +26,7 @@ mod sweep;
 mod text;
 mod transcript;
 mod trials;
+mod unended;
 mod weak_spots;
 mod why;
 
@@ -46,7 +47,8 @@ pub use linearizable::{Judged, LinearizabilityReport, OperationReport, Pairs};
 
 const EXIT_CODES: &str = "\
 Exit codes:
-  0  every law holds, every expectation is met, and every fault of the script happened
+  0  every law holds, every expectation is met, and every fault of the script happened;
+     sweep, trials and experiment only measure, and exit with 0 even if their runs break laws
   1  a law is broken, money is lost for good, an expectation is not met, the compared runs differ,
      or the history is not linearizable
   2  the request is invalid or failed; a program needs something that is not simulated; or no law

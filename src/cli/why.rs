@@ -23,16 +23,12 @@ use super::fixes::{self, JudgedFixReport};
 use super::real_python::PythonOption;
 use super::source::{Changes, Source, is_program, is_sql, names_set, play, protocol_named};
 use super::transcript::TranscriptReport;
-use super::{Outcome, is_for_a_person, language, write_json};
+use super::{Outcome, is_for_a_person, language, unended, write_json};
 use crate::page::player::picture;
 
 const ONE_RUN: Text = Text::new(
     "Only one run was played, without faults. To search the others: faultline explore {}",
     "这里只运行了一次，没有注入任何故障。要搜索其他运行：faultline explore {}",
-);
-const GOES_ON: Text = Text::new(
-    "The script stops before the run has ended. To see its end, add the line `play until quiet`.",
-    "脚本停下时，运行还没有结束。要看到结局，请加一行 `play until quiet`。",
 );
 const SAME_RUN: Text = Text::new(
     "Below is the same run in steps. A runs on app-a, B on app-b, and so on.",
@@ -208,7 +204,7 @@ impl WhyArgs {
             tried.notes.push(fill(ONE_RUN.say(self.lang), &[&self.script]));
             tried.notes.extend(is_program(&self.script).then(|| THEN_WHY.say(self.lang).into()));
         } else if accounts.is_empty() && !searches && !timeline.is_quiet() {
-            tried.notes.push(GOES_ON.say(self.lang).into());
+            tried.notes.push(unended::note(self.lang, &script, &timeline));
         }
         let (title, lang, json) = (script.title.own, self.lang, self.json);
         let picture = self.svg.then(|| self.picture(&timeline, &accounts)).transpose()?;

@@ -300,10 +300,20 @@ fn an_answer_says_what_it_leaves_out() {
     let output = run(&["explore", "commit/two-phase", "--json"]);
     assert_eq!(output.status.code(), Some(0), "{}", stderr(&output));
     let left_out = json(&output)["left_out"].clone();
-    assert_eq!(left_out[0]["faults"], serde_json::json!(["clock jumps", "skewed clocks"]));
+    assert_eq!(
+        left_out[0]["faults"],
+        serde_json::json!([
+            "clock jumps",
+            "skewed clocks",
+            "clock jumps back",
+            "two-way cuts",
+            "early timers",
+            "early deliveries"
+        ])
+    );
     assert_eq!(left_out[1]["laws"], serde_json::json!(["every_transfer_is_settled"]));
     let faults = left_out[1]["faults"].as_array().expect("an array");
-    for fault in ["crashes", "pauses", "cuts"] {
+    for fault in ["crashes", "pauses", "cuts", "slow wires"] {
         assert!(faults.contains(&fault.into()), "{fault} in {faults:?}");
     }
     let nodes = json(&run(&["explore", "lock/redis", "--json"]))["left_out"][1]["nodes"].clone();
@@ -365,7 +375,7 @@ fn runs_that_a_limit_cut_off_are_counted_and_an_unset_limit_rises() {
 #[ignore = "thorough"]
 fn a_mistake_brings_its_workload_unless_the_user_has_set_another() {
     for mistake in [
-        "cache/leases --set order=cache-first",
+        "commit/saga --set barrier=off",
         "commit/saga --set order=credit-first",
         "commit/three-phase",
     ] {

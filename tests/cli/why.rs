@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::sql::{MYSQL, with_file};
-use crate::common::command::{json as json_of, run, stdout};
+use crate::common::command::{json as json_of, run, run_with_input, stdout};
 
 const TABLES: &str = "CREATE TABLE stock (id INT PRIMARY KEY, n INT NOT NULL, state TEXT NOT NULL);
 CREATE TABLE sales (id INT PRIMARY KEY, item INT NOT NULL);
@@ -163,4 +163,22 @@ fn two_workers_on_one_order_are_no_harm_to_money_in_explore_either() {
         text.starts_with("# The money is safe under 1 fault, but “One worker at a time”"),
         "{text}"
     );
+}
+
+#[test]
+fn the_advice_for_a_run_that_has_not_ended_can_be_followed() {
+    let why = |lease: &str, moves: &str| {
+        let script = format!(
+            "run queue/claimed-jobs\nset lease {lease}\nat 0s submit top-ups\nwhen worker-a takes crash worker-a 5s\n{moves}"
+        );
+        let output = run_with_input(&["why", "-"], script.as_bytes());
+        assert_eq!(output.status.code(), Some(0), "{script}");
+        stdout(&output)
+    };
+    let said = why("86400s", "play 10s");
+    assert!(said.contains("Top-up 1 is still open."), "{said}");
+    let (_, advice) = said.split_once("use `set lease ").expect(&said);
+    let (lease, _) = advice.split_once("` and add the line `play until quiet`").expect(&said);
+    assert!(why(lease, "play 10s").contains("To see its end, add the line `play until quiet`."));
+    assert!(!why(lease, "play 10s\nplay until quiet").contains("The script stops"));
 }

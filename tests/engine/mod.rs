@@ -5,6 +5,7 @@ mod explore;
 mod kernel;
 mod link;
 mod minimise;
+mod one_judge;
 mod random_runs;
 mod rush;
 mod scorecard;

@@ -13,7 +13,7 @@ pub enum Fault {
     Drop,
     /// A message arrives twice. This cannot happen on a FIFO link.
     Duplicate,
-    /// A message arrives late.
+    /// A message arrives late, or all messages on one wire do.
     Delay,
     /// A node's wall clock jumps forward, to the time when a wall-clock timer is due or to a date that the clock is
     /// compared with.

@@ -88,7 +88,7 @@ pub(super) struct ExploreArgs {
     /// Allow at most N duplicated messages
     #[arg(long, value_name = "N")]
     max_duplicates: Option<u8>,
-    /// Allow at most N delayed messages
+    /// Allow at most N delayed messages, or one slow wire
     #[arg(long, value_name = "N", conflicts_with = "asynchronous")]
     max_delays: Option<u8>,
     /// Allow at most N clocks to jump forward

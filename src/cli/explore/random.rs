@@ -28,6 +28,7 @@ pub(super) fn run(
     let (found, nodes) = (batch.found(), from.world().names());
     let law = found.as_ref().map(|found| found.laws[0]);
     let judged: Vec<&str> = question.laws.iter().map(|law| law.name).collect();
+    let left_out = question.bounds.left_out_at_random(from.world().world().node_ids());
     let report = ExploreReport {
         summary: say::random_headline(Lang::En, batch.done(), law),
         notes: vec![
@@ -37,7 +38,7 @@ pub(super) fn run(
         runs: Some(batch.done()),
         generated: batch.steps(),
         bounds: bounds_in_words(&[question], &nodes),
-        left_out: vec![LeftOutReport::of(question, &nodes)],
+        left_out: vec![LeftOutReport::of(left_out, question, &nodes)],
         ..ExploreReport::default()
     };
     let Some(found) = found else {

@@ -6,7 +6,7 @@ use faultline_checker::Why;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::explore::{
-    self, Finding, Found, Happened, OutageHarm, Purpose, Question, Way,
+    self, Finding, Found, Happened, LeftOut, OutageHarm, Purpose, Question, ScriptFault, Way,
 };
 use faultline_engine::judge::Judge;
 use faultline_engine::own_code::grid::SerialBreach;
@@ -120,11 +120,15 @@ pub(in crate::cli) struct LeftOutReport {
 }
 
 impl LeftOutReport {
-    pub(super) fn of(question: &Question, nodes: &[String]) -> LeftOutReport {
-        let left_out = question.bounds.left_out((0..).take(nodes.len()).map(NodeId));
+    fn of_search(question: &Question, nodes: &[String]) -> LeftOutReport {
+        let ids = (0..).take(nodes.len()).map(NodeId);
+        LeftOutReport::of(question.bounds.left_out(&question.laws, ids), question, nodes)
+    }
+
+    pub(super) fn of(left_out: LeftOut, question: &Question, nodes: &[String]) -> LeftOutReport {
         LeftOutReport {
             laws: question.laws.iter().map(|law| law.name).collect(),
-            faults: left_out.faults.into_iter().map(|fault| fault.words().1).collect(),
+            faults: left_out.faults.into_iter().map(ScriptFault::name).collect(),
             nodes: left_out.nodes.iter().map(|id| nodes[id.index()].clone()).collect(),
         }
     }
@@ -225,7 +229,7 @@ impl ExploreReport {
             faults: answer.progress.faults,
             bounds: bounds_in_words(&questions, &nodes),
             faults_end_us: survey.deadline().map(Span::as_us),
-            left_out: questions.iter().map(|it| LeftOutReport::of(it, &nodes)).collect(),
+            left_out: questions.iter().map(|it| LeftOutReport::of_search(it, &nodes)).collect(),
             happened: HappenedReport::all(&answer.happened),
             not_judged: timeless.map(|law| law.name).collect(),
             not_reached: unasked.flat_map(|it| names(&it.question.laws)).collect(),

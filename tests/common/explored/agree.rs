@@ -53,7 +53,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_579, 5_826),
+        counts: (9_790, 12_040),
     },
     Case {
         title: "and chooses one although any one replica crashes",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (1_318, 1_771),
+        counts: (1_921, 2_628),
     },
     Case {
         title: "an acceptor that forgets its promise lets two values be chosen",
@@ -98,7 +98,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (10_220, 12_478),
+        counts: (63_345, 67_354),
     },
     Case {
         title: "and Multi-Paxos settles the deposit whichever replica crashes",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_710, 22_860),
+        counts: (164_879, 173_343),
     },
     Case {
         title: "and Raft settles the deposit whichever replica crashes",
@@ -197,7 +197,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (20_116, 23_324),
+        counts: (154_772, 162_703),
     },
     Case {
         title: "a leader that starts from a snapshot without sessions credits a deposit again",
@@ -251,7 +251,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (56_485, 63_571),
+        counts: (152_688, 160_532),
     },
     Case {
         title: "and Zab settles the deposit whichever replica crashes",
@@ -296,7 +296,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_161, 20_486),
+        counts: (95_155, 101_364),
     },
     Case {
         title: "and settle every deposit whichever of the two crashes",
@@ -305,7 +305,7 @@ pub const CASES: &[Case] = &[
         bounds: a_replica_crashes,
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (8_284, 9_122),
+        counts: (12_353, 13_694),
     },
     Case {
         title: "a primary that answers before it has copied loses the deposit",
@@ -332,7 +332,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_731, 21_611),
+        counts: (75_067, 80_172),
     },
     Case {
         title: "and settles the deposit whether head, middle or tail crashes",

@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::Nothing,
-        counts: (5_897, 6_961),
+        counts: (10_321, 12_099),
     },
     Case {
         title: "who asks again after a payment is declined, because the cache has the new balance",
@@ -71,7 +71,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_946, 7_012),
+        counts: (10_434, 12_215),
     },
     Case {
         title: "of two payments that store their balance, the slower one has the older",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: a_payer_pauses,
         laws: &LAWS,
         finds: Finds::Nothing,
-        counts: (265, 299),
+        counts: (425, 482),
     },
     Case {
         title: "whoever repeats a payment and does not look after the cache leaves the old balance there",
@@ -143,7 +143,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_013, 17_119),
+        counts: (19_568, 22_366),
     },
     Case {
         title: "who does not know the new cache node reads an old balance on the old one",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_421, 8_508),
+        counts: (7_643, 8_749),
     },
     Case {
         title: "which also helps when the new cache node leaves again",
@@ -170,7 +170,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_596, 8_788),
+        counts: (15_242, 17_540),
     },
     Case {
         title: "a cache that writes later dies with an acknowledged payment",
@@ -188,7 +188,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_101, 6_290),
+        counts: (9_060, 10_945),
     },
     Case {
         title: "or writes before it answers",
@@ -197,6 +197,6 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_450, 8_914),
+        counts: (12_328, 14_608),
     },
 ];

@@ -51,7 +51,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_786, 21_393),
+        counts: (24_315, 27_236),
     },
     Case {
         title: "so does a question to the provider, under the row's lock",
@@ -60,7 +60,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (25_471, 28_542),
+        counts: (33_885, 37_396),
     },
     Case {
         title: "a second event has another id, and ships again",
@@ -78,7 +78,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (28_430, 32_459),
+        counts: (36_301, 40_755),
     },
     Case {
         title: "so does a conditional update",
@@ -87,7 +87,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (59_572, 65_538),
+        counts: (76_000, 82_702),
     },
     Case {
         title: "a 200 for an order that is not committed yet loses the payment",
@@ -141,7 +141,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: LAWS.split_last().expect("there are laws").1,
         finds: Finds::Nothing,
-        counts: (1_215, 1_491),
+        counts: (3_526, 4_000),
     },
     Case {
         title: "so does a refund",
@@ -150,7 +150,7 @@ pub const CASES: &[Case] = &[
         bounds: a_shop_stumbles,
         laws: LAWS.split_last().expect("there are laws").1,
         finds: Finds::Nothing,
-        counts: (3_308, 4_019),
+        counts: (12_104, 13_259),
     },
     Case {
         title: "notification and return both ship after a check of the status",

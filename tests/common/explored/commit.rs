@@ -95,7 +95,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_619, 3_361),
+        counts: (2_710, 3_461),
     },
     Case {
         title: "and from any order of events in which one timer ends",
@@ -260,7 +260,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_784, 6_123),
+        counts: (4_957, 6_308),
     },
     Case {
         title: "a Try that comes after its Cancel reserves for ever",
@@ -305,7 +305,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_369, 3_130),
+        counts: (3_057, 3_941),
     },
     Case {
         title: "a Confirm whose answer is lost is booked again",
@@ -323,7 +323,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_610, 3_384),
+        counts: (3_450, 4_360),
     },
     Case {
         title: "a saga in memory begins again after a crash",
@@ -341,7 +341,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_404, 2_939),
+        counts: (2_475, 3_019),
     },
     Case {
         title: "what bob has spent cannot be taken back",
@@ -359,7 +359,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_401, 1_797),
+        counts: (1_462, 1_867),
     },
     Case {
         title: "a new idempotency key for each attempt charges twice, if the answer is lost",
@@ -395,7 +395,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_237, 2_822),
+        counts: (2_333, 2_930),
     },
     Case {
         title: "and whichever message is lost, it is settled",
@@ -422,7 +422,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_996, 6_240),
+        counts: (7_660, 9_620),
     },
     Case {
         title: "or reads no further than the oldest open transaction",
@@ -431,7 +431,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_974, 6_219),
+        counts: (7_638, 9_599),
     },
     Case {
         title: "and whichever message is lost, both transfers are settled",
@@ -440,7 +440,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Drop),
         laws: SETTLED,
         finds: Finds::Nothing,
-        counts: (210, 230),
+        counts: (309, 343),
     },
     Case {
         title: "a message that is sent inside the transaction outlives its rollback",
@@ -485,7 +485,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_011, 4_942),
+        counts: (5_708, 6_839),
     },
     Case {
         title: "unless a second fault loses that commit",
@@ -539,7 +539,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (6_474, 7_504),
+        counts: (6_733, 7_783),
     },
     Case {
         title: "whichever message is lost, the next try cleans up",
@@ -566,7 +566,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_853, 3_468),
+        counts: (2_939, 3_563),
     },
     Case {
         title: "and a refusal reaches those who have to undo their part",
@@ -575,7 +575,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_871, 4_653),
+        counts: (3_972, 4_763),
     },
     Case {
         title: "without any fault, if she pays twice at once",
@@ -593,7 +593,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (5_228, 6_689),
+        counts: (8_072, 10_366),
     },
     Case {
         title: "nor in three-phase commit",
@@ -602,7 +602,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (3_268, 4_091),
+        counts: (4_661, 5_959),
     },
     Case {
         title: "nor in Paxos Commit, whose coordinators run both",
@@ -611,7 +611,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (14_776, 17_938),
+        counts: (19_990, 24_554),
     },
     Case {
         title: "nor in TCC, which freezes the money of the first",
@@ -620,7 +620,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_077, 8_905),
+        counts: (11_397, 14_336),
     },
     Case {
         title: "nor in Percolator, which sees the conflict",
@@ -629,7 +629,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (24_711, 28_151),
+        counts: (32_651, 37_284),
     },
     Case {
         title: "nor if they pay each other, as all lock in one order",
@@ -638,7 +638,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Drop),
         laws: &ISOLATED,
         finds: Finds::Nothing,
-        counts: (891, 931),
+        counts: (1_169, 1_227),
     },
     Case {
         title: "if each locks the payer's row first, both give up, again and again",
@@ -670,7 +670,7 @@ pub const CASES: &[Case] = &[
         bounds: || so_often(1, Fault::Crash),
         laws: SAFE_WITH_A_SHARED_LIMIT,
         finds: Finds::Nothing,
-        counts: (9_562, 11_776),
+        counts: (13_681, 16_965),
     },
     Case {
         title: "whenever the second begins",
@@ -679,7 +679,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds { any_time: true, ..so_often(1, Fault::Crash) },
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (22_272, 29_864),
+        counts: (36_361, 48_251),
     },
     Case {
         title: "who spends without the global lock makes money when Seata undoes the transfer",
@@ -697,7 +697,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (23_431, 27_750),
+        counts: (33_233, 39_525),
     },
     Case {
         title: "without a recovery job, one lost message locks an account for ever",
@@ -733,7 +733,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE_AND_ISOLATED,
         finds: Finds::Nothing,
-        counts: (6_952, 8_583),
+        counts: (7_546, 9_208),
     },
     Case {
         title: "and ends what lost messages leave prepared",

@@ -66,7 +66,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (12_258, 13_795),
+        counts: (17_444, 19_304),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row",
@@ -129,7 +129,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (13_996, 15_628),
+        counts: (19_938, 21_910),
     },
     Case {
         title: "a watchdog that raises a version stops when its worker crashes",
@@ -165,7 +165,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (15_840, 17_929),
+        counts: (20_132, 22_471),
     },
     Case {
         title: "and from any order of events in which three timers end, as a row lock",
@@ -255,7 +255,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: MONEY,
         finds: Finds::Nothing,
-        counts: (5_446, 6_258),
+        counts: (7_126, 8_057),
     },
     Case {
         title: "and from any order of events in which three timers end, as a version",

@@ -63,7 +63,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_170, 21_414),
+        counts: (21_101, 23_434),
     },
     Case {
         title: "and from any order of events in which four timers end, as wait-die",
@@ -108,7 +108,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (19_346, 22_049),
+        counts: (21_263, 24_063),
     },
     Case {
         title: "and from any order of events in which three timers end, as wound-wait",
@@ -144,7 +144,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (21_167, 23_229),
+        counts: (22_805, 24_922),
     },
     Case {
         title: "detection: the youngest in the cycle gives up, and the order is settled whichever message is late",
@@ -171,7 +171,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (30_261, 33_755),
+        counts: (32_951, 36_558),
     },
     Case {
         title: "and from any order of events in which four timers end, as detection",

@@ -49,7 +49,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (35_848, 38_176),
+        counts: (42_582, 45_306),
     },
     Case {
         title: "and from any order of events in which three timers end",
@@ -85,7 +85,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (37_905, 40_692),
+        counts: (110_608, 115_071),
     },
     Case {
         title: "a watchdog that creates files stops when its worker crashes",

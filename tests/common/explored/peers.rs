@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_652, 1_910),
+        counts: (2_366, 2_695),
     },
     Case {
         title: "and so are three workers at once",
@@ -59,7 +59,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_010, 9_830),
+        counts: (16_760, 19_127),
     },
     Case {
         title: "without the timestamp as a token a charge outlives the worker that sent it",
@@ -122,7 +122,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (941, 1_088),
+        counts: (1_640, 1_847),
     },
     Case {
         title: "and three workers at once",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: that_the_papers_know,
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (7_022, 8_164),
+        counts: (12_557, 13_985),
     },
     Case {
         title: "a lost request: two enter",
@@ -167,7 +167,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Crash, 0),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (1_042, 1_201),
+        counts: (1_772, 1_996),
     },
     Case {
         title: "and so are three workers at once, with quorums",
@@ -176,7 +176,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Crash, 0),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_961, 4_778),
+        counts: (8_655, 9_771),
     },
     Case {
         title: "and any order of events in which three timers end, among three",

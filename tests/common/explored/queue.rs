@@ -44,7 +44,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (7_010, 7_782),
+        counts: (8_292, 9_123),
     },
     Case {
         title: "a slow worker is taken for dead, and its top-up credited twice",
@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (17_089, 18_444),
+        counts: (22_795, 24_395),
     },
     Case {
         title: "and credits everything in the end if a worker dies",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (47_937, 52_953),
+        counts: (47_995, 53_012),
     },
     Case {
         title: "a worker whose claim is over credits all the same",
@@ -134,7 +134,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1).with(Fault::Jump, 1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (13_641, 15_387),
+        counts: (13_679, 15_426),
     },
     Case {
         title: "an early acknowledgement loses the task of a dead worker",
@@ -161,7 +161,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (76_907, 85_063),
+        counts: (90_452, 98_871),
     },
     Case {
         title: "a worker that has lost its lock credits all the same",
@@ -179,7 +179,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (10_187, 11_146),
+        counts: (15_112, 16_316),
     },
     Case {
         title: "a job that stalls twice is given up",
@@ -274,7 +274,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (26_802, 31_082),
+        counts: (398_766, 408_296),
     },
     Case {
         title: "and the group credits everything although a member dies",

@@ -50,7 +50,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (7_858, 8_796),
+        counts: (10_558, 11_703),
     },
     Case {
         title: "without fencing and time, the order of events alone charges twice",
@@ -68,7 +68,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_254, 9_260),
+        counts: (11_104, 12_328),
     },
     Case {
         title: "the correct lock is safe from any order of events in which four timers end",
@@ -131,7 +131,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (20_018, 22_444),
+        counts: (25_332, 28_028),
     },
     Case {
         title: "waiting for the replica is safe from any one fault, even a pause of the master",
@@ -140,7 +140,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (54_278, 59_482),
+        counts: (61_228, 66_751),
     },
     Case {
         title: "waiting for the replica is safe from a crash of the master",
@@ -212,7 +212,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONE_HOLDER,
         finds: Finds::Nothing,
-        counts: (8_254, 9_260),
+        counts: (11_104, 12_328),
     },
     Case {
         title: "a worker that crashes between SETNX and EXPIRE leaves a lock that never expires",
@@ -248,7 +248,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: ONCE,
         finds: Finds::Nothing,
-        counts: (8_254, 9_260),
+        counts: (11_104, 12_328),
     },
     Case {
         title: "work that outlasts its lease charges twice without any fault",

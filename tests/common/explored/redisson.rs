@@ -62,7 +62,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (8_525, 9_595),
+        counts: (12_194, 13_500),
     },
     Case {
         title: "whichever worker crashes, and whenever, the order is settled",

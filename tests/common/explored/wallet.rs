@@ -30,7 +30,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_049, 7_168),
+        counts: (5_147, 7_275),
     },
     Case {
         title: "in MySQL by a deadlock",
@@ -39,7 +39,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (6_313, 8_942),
+        counts: (6_425, 9_065),
     },
     Case {
         title: "a balance that is written back undoes the other payment",
@@ -57,7 +57,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (2_905, 4_096),
+        counts: (2_959, 4_154),
     },
     Case {
         title: "a row that is locked when it is read cannot change",
@@ -66,7 +66,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (3_678, 5_228),
+        counts: (3_741, 5_297),
     },
     Case {
         title: "an UPDATE with an old version finds no row",
@@ -75,7 +75,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_080, 7_261),
+        counts: (5_182, 7_373),
     },
     Case {
         title: "a constraint tests the new balance",
@@ -84,7 +84,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (5_037, 7_154),
+        counts: (5_135, 7_261),
     },
     Case {
         title: "a mutex in each server keeps nobody out",
@@ -120,7 +120,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: OVERDRAWN,
         finds: Finds::Nothing,
-        counts: (4_015, 5_662),
+        counts: (4_084, 5_737),
     },
     Case {
         title: "unless the snapshot is older than the lock",
@@ -147,7 +147,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: TWICE,
         finds: Finds::Nothing,
-        counts: (2_735, 3_853),
+        counts: (2_784, 3_906),
     },
     Case {
         title: "two refunds both find enough left",
@@ -165,7 +165,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: TWICE,
         finds: Finds::Nothing,
-        counts: (6_323, 8_957),
+        counts: (6_450, 9_097),
     },
     Case {
         title: "a deadlock loses no money",
@@ -174,7 +174,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (4_858, 6_758),
+        counts: (4_945, 6_853),
     },
     Case {
         title: "the next holder of a lock reads before the commit",

@@ -35,7 +35,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (18_579, 20_305),
+        counts: (25_202, 27_307),
     },
     Case {
         title: "and from any order of events in which two timers end, as a node",
@@ -89,7 +89,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_861, 18_516),
+        counts: (21_705, 23_608),
     },
     Case {
         title: "and from any order of events in which two timers end, as a queue",
@@ -107,7 +107,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (16_577, 18_264),
+        counts: (21_150, 23_067),
     },
     Case {
         title: "a queue moves up when its head crashes: the order is settled whichever worker crashes, and whenever",

@@ -62,13 +62,13 @@ impl BreadthFirst {
         depth: u32,
     ) -> Result<Status, Route> {
         if self.statistics.generated == 0 {
-            self.visit(Packed::of(&task.start, memo), Route::default(), task, memo)?;
+            self.visit(task.first_world(memo), Route::default(), task, memo)?;
         }
         let mut turns = Vec::new();
         while memo.effort < until {
             let Some((world, route)) = self.queue.pop_front() else { return Ok(Status::Done) };
             self.queue_bytes -= world.bytes() + route.bytes();
-            let ordinary = timed::turns(&world, &task.bounds, memo, &mut turns);
+            let ordinary = timed::turns(&world, task, memo, &mut turns);
             if route.length >= depth {
                 self.is_too_deep |= !turns.is_empty();
                 continue;
@@ -100,7 +100,7 @@ impl BreadthFirst {
         if world.is_broken(memo) {
             return Err(route);
         }
-        if world.flights.len() > task.bounds.under_way.into() {
+        if world.crowd() > task.bounds.under_way.into() {
             self.statistics.outside += 1;
         } else {
             self.queue_bytes += world.bytes() + route.bytes();

@@ -243,15 +243,14 @@ impl Walker {
             return false;
         }
         let most = usize::from(task.bounds.under_way);
-        let is_crowded = world.flights.len() > most;
+        let is_crowded = world.crowd() > most;
         // After the period for faults, a run usually cycles while messages pile up for an unreachable node. Allow some
         // extra messages so that the cycle is detected, and the run need not be counted as cut off.
-        let has_room =
-            task.raises_limits && world.budget.is_over() && world.flights.len() < most + ROOM;
+        let has_room = task.raises_limits && world.budget.is_over() && world.crowd() < most + ROOM;
         if is_crowded && !has_room {
             return self.cut_off(0);
         }
-        fork.ordinary = timed::turns(world, &task.bounds, memo, &mut fork.turns);
+        fork.ordinary = timed::turns(world, task, memo, &mut fork.turns);
         // Move the ordinary step to index 0, so that it is tried last and needs no copy of the world. Only a request
         // can precede it in the list.
         if fork.turns.get(1).is_some_and(|turn| Some(turn.step) == fork.ordinary) {

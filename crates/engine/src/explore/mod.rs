@@ -35,6 +35,7 @@ mod left_out;
 mod loss;
 mod options;
 mod packed;
+mod passes;
 mod plan;
 mod random;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -44,6 +45,7 @@ mod route;
 mod run;
 mod second_click;
 mod seen;
+mod slow_wire;
 mod split_question;
 mod state;
 pub(crate) mod timed;
@@ -52,6 +54,7 @@ mod workloads;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+pub use crate::replay::script_fault::ScriptFault;
 pub use bounds::{Bounds, Fault, Faults, Timeouts, Way};
 pub use happened::Happened;
 pub use left_out::LeftOut;
@@ -75,6 +78,7 @@ use faultline_protocols::ledger::Law;
 
 use crate::run::timeline::Timeline;
 use any_order::AnyOrder;
+use packed::{Memo, Packed};
 use rounds::Rounds;
 use state::SearchState;
 
@@ -119,7 +123,7 @@ pub struct Progress {
     pub faults: u8,
     /// Whether the current round tries the last request at every moment.
     pub any_time: bool,
-    /// The statistics of the current round.
+    /// The statistics of the rounds with this number of faults.
     pub statistics: Statistics,
 }
 
@@ -132,7 +136,7 @@ pub struct Answer {
     pub proved: Option<u8>,
     /// The size of the search when it gave this answer.
     pub progress: Progress,
-    /// The events counted in the last round, which allowed the most faults.
+    /// The events counted in the rounds that allowed the most faults.
     pub happened: Happened,
 }
 
@@ -191,6 +195,10 @@ struct TimedTask {
     verbs: &'static [&'static Verb],
     /// Whether the search may raise [`Bounds::under_way`].
     raises_limits: bool,
+    /// The requests that never come.
+    withheld: Vec<u16>,
+    /// Whether the one delay that the bounds allow is a slow wire.
+    slows_a_wire: bool,
 }
 
 impl TimedTask {
@@ -198,7 +206,22 @@ impl TimedTask {
         debug_assert_eq!(from.setup().seed, Seed::Least, "what is found could not be played");
         let start = SearchState { world: from.world_to_search(), budget: bounds.budget() };
         let verbs = from.setup().entry.arena.verbs;
-        TimedTask { start, bounds: bounds.clone(), laws: laws.clone(), verbs, raises_limits: false }
+        TimedTask {
+            start,
+            bounds: bounds.clone(),
+            laws: laws.clone(),
+            verbs,
+            raises_limits: false,
+            withheld: Vec::new(),
+            slows_a_wire: false,
+        }
+    }
+
+    /// Returns the world in which every run begins.
+    fn first_world(&self, memo: &mut Memo) -> Packed {
+        let mut world = Packed::of(&self.start, memo);
+        world.open.retain(|nth| !self.withheld.contains(nth));
+        world
     }
 
     /// Returns zeroed counters for [`timed::count`].

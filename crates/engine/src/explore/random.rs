@@ -172,7 +172,7 @@ impl FaultProfile {
             let ends = must_ask || ordinary.is_none() || self.one_in(self.end);
             turns.clear();
             if strikes || ends {
-                timed::turns(&world, &task.bounds, memo, &mut turns);
+                timed::turns(&world, task, memo, &mut turns);
             }
             turns.retain(|turn| match turn.cost {
                 BudgetCost::Fault(fault) => {

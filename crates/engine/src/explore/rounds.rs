@@ -1,4 +1,4 @@
-//! Runs the timed search in rounds that allow more and more faults, until a law breaks.
+//! Runs the timed search in rounds, one for each [`Pass`], until a law breaks.
 //!
 //! In each round the [`DepthFirst`] search does most of the work. The breadth-first search gets a small share, because
 //! the depth-first search may take long to reach a breach near the start. When the depth-first search finds a breach,
@@ -6,13 +6,16 @@
 //!
 //! Runs that a limit cuts off are always counted (`CutOff`). They are also kept, and continued while that is cheap.
 
+use std::collections::VecDeque;
+
 use faultline_checker::{Statistics, Why};
 
-use super::bounds::{Bounds, Way};
 use super::breadth_first::BreadthFirst;
 use super::depth_first::DepthFirst;
 use super::packed::Memo;
+use super::passes::Pass;
 use super::route::Route;
+use super::split_question::together;
 use super::{
     Answer, CutOff, Happened, Outcome, Progress, Question, SearchOptions, Status, TimedTask,
 };
@@ -41,14 +44,18 @@ pub(super) struct Rounds {
     /// One cache for each thread that has been used. The caches are kept between rounds.
     memos: Vec<Memo>,
     round: Round,
-    /// The runs cut off in the round that tried the last request at every moment. Later rounds do not repeat them.
+    /// The passes that have not begun.
+    passes: VecDeque<Pass>,
+    /// The runs cut off in the earlier rounds that no later round repeats.
     cut_off_before: Option<CutOff>,
+    /// The size and the events of those among these rounds that allowed as many faults as the current one.
+    counted_before: (Statistics, Happened),
     outcome: Option<Outcome>,
 }
 
 /// A search with a fixed maximum number of faults.
 struct Round {
-    faults: u8,
+    pass: Pass,
     task: TimedTask,
     depth_first: DepthFirst,
     effort: u64,
@@ -63,15 +70,11 @@ struct Round {
 }
 
 impl Round {
-    fn new(task: TimedTask, bounds: &Bounds, faults: u8, any_time: bool) -> Round {
-        let bounds = Bounds { way: Way::Timed { faults }, any_time, ..bounds.clone() };
-        let mut task = TimedTask { bounds, ..task };
-        let faults_end = task.start.budget.faults_end;
-        task.start.budget = task.bounds.budget();
-        task.start.budget.faults_end = faults_end;
+    fn new(pass: Pass, base: TimedTask, question: &Question) -> Round {
+        let task = pass.task(base, question);
         let (depth_first, breadth_first) = (DepthFirst::new(&task), Some(BreadthFirst::new(&task)));
         let (effort, found, complete, most_bytes) = (0, None, None, 0);
-        Round { faults, task, depth_first, effort, breadth_first, found, complete, most_bytes }
+        Round { pass, task, depth_first, effort, breadth_first, found, complete, most_bytes }
     }
 
     fn cut_off(&self) -> CutOff {
@@ -107,7 +110,8 @@ impl Rounds {
             question.bounds.within = deadline;
             task.start.budget.faults_end = true;
         }
-        let round = Round::new(task, &question.bounds, 0, false);
+        let mut passes = Pass::all(&task.start.world, &question, most_faults);
+        let round = Round::new(passes.pop_front().unwrap_or_default(), task, &question);
         let memos = vec![Memo::new(&round.task)];
         Rounds {
             question,
@@ -115,7 +119,9 @@ impl Rounds {
             most_work: u64::MAX,
             memos,
             round,
+            passes,
             cut_off_before: None,
+            counted_before: Default::default(),
             outcome: None,
         }
     }
@@ -177,7 +183,7 @@ impl Rounds {
     fn search_depth_first(&mut self, mut effort: u64) -> Option<Outcome> {
         let round = &mut self.round;
         let mut threads = 1;
-        if round.effort > LARGE && self.question.threads > 1 {
+        if round.effort > LARGE && self.question.threads > 1 && !round.task.slows_a_wire {
             threads = self.question.threads;
             effort *= 8;
             self.memos.resize_with(threads, || Memo::new(&round.task));
@@ -239,10 +245,8 @@ impl Rounds {
     }
 
     /// Begins the next round and returns `None`, or returns the final outcome if no round follows.
-    ///
-    /// Trying the last request at every moment multiplies the number of states, so it is done with at most one fault.
     fn next_round(&mut self) -> Option<Outcome> {
-        let Round { faults, task, .. } = &self.round;
+        let Round { pass: Pass { faults, is_repeated, .. }, task, .. } = &self.round;
         // If even the run without faults does not end, liveness cannot be judged.
         let of_the_end = self.question.laws.iter().filter(|law| law.is_of_the_end).count();
         let is_all_that_is_left = self.most_faults == 0 || of_the_end == self.question.laws.len();
@@ -250,18 +254,16 @@ impl Rounds {
         {
             return Some(Outcome::Unfinished(Why::Depth));
         }
-        let world = &task.start.world;
-        let is_open = (0..).take(world.protocol().commands.len()).any(|nth| !world.was_given(nth));
-        let is_due = self.question.bounds.any_time && *faults == self.most_faults.min(1);
-        let any_time = is_due && is_open && !task.bounds.any_time;
-        if !any_time && *faults == self.most_faults {
-            return Some(Outcome::Holds);
+        let Some(pass) = self.passes.pop_front() else { return Some(Outcome::Holds) };
+        if !is_repeated {
+            self.cut_off_before = Some(self.cut_off());
+            self.counted_before = (self.progress().statistics, self.happened());
         }
-        if task.bounds.any_time {
-            self.cut_off_before = Some(self.round.cut_off());
+        if pass.faults > *faults {
+            self.counted_before = Default::default();
         }
-        let faults = faults + u8::from(!any_time);
-        self.round = Round::new(task.clone(), &self.question.bounds, faults, any_time);
+        self.round = Round::new(pass, task.clone(), &self.question);
+        self.memos.iter_mut().for_each(|memo| memo.judge_by(&self.round.task));
         None
     }
 
@@ -276,8 +278,19 @@ impl Rounds {
     }
 
     pub(super) fn progress(&self) -> Progress {
-        let Round { faults, task, .. } = &self.round;
-        Progress { faults: *faults, any_time: task.bounds.any_time, statistics: self.statistics() }
+        let Pass { faults, any_time, .. } = self.round.pass;
+        Progress {
+            faults,
+            any_time,
+            statistics: together(self.counted_before.0, self.statistics()),
+        }
+    }
+
+    fn happened(&self) -> Happened {
+        let Round { task, depth_first, .. } = &self.round;
+        let breadth_first = self.depth_limited_search().map(|it| &*it.counts);
+        Happened::of(task.verbs, depth_first.counts().chain(breadth_first))
+            .and(self.counted_before.1.clone())
     }
 
     pub(super) fn cut_off(&self) -> CutOff {
@@ -295,13 +308,11 @@ impl Rounds {
     }
 
     pub(super) fn answer(&self) -> Answer {
-        let Round { faults, task, depth_first, .. } = &self.round;
-        let breadth_first = self.depth_limited_search().map(|it| &*it.counts);
         Answer {
             outcome: self.outcome.clone().unwrap_or_else(|| self.give_up(Why::Stopped)),
-            proved: faults.checked_sub(1),
+            proved: self.round.pass.faults.checked_sub(1),
             progress: self.progress(),
-            happened: Happened::of(task.verbs, depth_first.counts().chain(breadth_first)),
+            happened: self.happened(),
         }
     }
 }

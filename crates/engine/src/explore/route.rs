@@ -4,6 +4,7 @@ use faultline_kernel::Step;
 
 use super::bounds::{BudgetCost, Faults};
 use super::packed::{Memo, Packed};
+use super::slow_wire::SlowReplay;
 use super::state::Turn;
 use super::{Found, TimedTask};
 
@@ -45,7 +46,7 @@ impl Route {
 
     /// Plays the route from the task's start, and returns the resulting world.
     pub(super) fn follow(&self, task: &TimedTask, memo: &mut Memo) -> Packed {
-        let mut world = Packed::of(&task.start, memo);
+        let mut world = task.first_world(memo);
         for nth in 0..self.length {
             world.take(&self.turn(nth, || world.ordinary_step()), memo);
         }
@@ -54,15 +55,24 @@ impl Route {
 
     /// Replays a counterexample on the kernel's world to confirm it. Panics if a step is refused or no law breaks.
     pub(super) fn replay(&self, task: &TimedTask) -> Found {
+        let found = self.on_the_kernel(task);
+        assert!(!found.laws.is_empty(), "the kernel sees what the search saw");
+        found
+    }
+
+    /// Plays the route on the kernel's world, whether or not it breaks a law.
+    pub(super) fn on_the_kernel(&self, task: &TimedTask) -> Found {
         let (mut state, mut faults, mut steps) = (task.start.clone(), Faults::NONE, Vec::new());
+        let mut slow = SlowReplay::of(self.detours.iter().map(|(_, turn)| *turn));
         for nth in 0..self.length {
             let turn = self.turn(nth, || state.world.ordinary_step());
-            state = state.step(&turn).expect("the kernel allows what the search did").0;
-            faults = faults.and(turn.cost);
-            steps.push(turn.step);
+            for turn in slow.translate(turn, &state.world) {
+                state = state.step(&turn).expect("the kernel allows what the search did").0;
+                faults = faults.and(turn.cost);
+                steps.push(turn.step);
+            }
         }
-        let laws = state.broken(&task.laws);
-        assert!(!laws.is_empty(), "the kernel sees what the search saw");
-        Found { laws, faults, steps }
+        steps.extend(slow.end());
+        Found { laws: state.broken(&task.laws), faults, steps }
     }
 }

@@ -11,6 +11,7 @@ use crate::catalog::Setup;
 use crate::explain::minimise::minimise_among;
 use crate::run::director::{Choice, Director};
 use crate::run::instruction::Instruction;
+use crate::run::slow::Slow;
 use crate::run::timeline::{MoveError, Timeline};
 use crate::script::{Expectation, Halt, Lined, Script};
 
@@ -23,7 +24,7 @@ pub fn at_the_start(setup: &Setup, way: Way) -> Timeline {
 }
 
 /// Plays a script with the least value of every random draw, and returns the run to search from. Rules that have not
-/// triggered yet are dropped, because the adversary decides from here on.
+/// triggered yet are dropped and slow wires get fast again, because the adversary decides from here on.
 pub fn after_script(script: &Script, way: Way) -> Result<Timeline, Halt> {
     let setup = Setup { seed: Seed::Least, ..script.setup.clone() };
     let performance = Script { setup: setup.clone(), ..script.clone() }.play();
@@ -34,6 +35,10 @@ pub fn after_script(script: &Script, way: Way) -> Result<Timeline, Halt> {
     for entry in performance.timeline.branch().log() {
         let followed = follow(&mut timeline, entry.step);
         debug_assert!(followed.is_ok(), "what happened once can happen again: {followed:?}");
+    }
+    for wire in timeline.slow_wires() {
+        let ended = follow(&mut timeline, Step::now(Slow { by: Span::ZERO, ..wire }.action()));
+        debug_assert!(ended.is_ok(), "a slow wire can always end: {ended:?}");
     }
     ask(&mut timeline, way);
     Ok(timeline)
@@ -49,7 +54,9 @@ fn ask(timeline: &mut Timeline, way: Way) {
 
 /// Appends `step` to the timeline: as an automatic step if the director would choose it, or else as an instruction.
 fn follow(timeline: &mut Timeline, step: Step) -> Result<(), MoveError> {
-    let natural = Director::default().choose(timeline.world(), Span::ZERO);
+    let mut director = Director::default();
+    director.slow = timeline.branch().director(timeline.position()).slow.clone();
+    let natural = director.choose(timeline.world(), Span::ZERO);
     if natural == Some(Choice::Natural(step)) {
         timeline.step().map_err(MoveError::Play)
     } else {

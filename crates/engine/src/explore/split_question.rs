@@ -7,7 +7,8 @@
 //!
 //! So liveness is checked only under faults after which other nodes can and must continue ([`Bounds::leaving_others`]).
 //! Some but not all workers may crash, or a minority of the replicas, and messages may be lost, duplicated or late.
-//! Pauses and cuts are left out because they may last for ever, and clock faults because the gateway would give up.
+//! Pauses, cuts and slow wires are left out because they may last for ever, and clock faults because the gateway would
+//! give up.
 
 use std::cmp::Ordering;
 
@@ -130,7 +131,7 @@ impl Answer {
 }
 
 /// Adds up the statistics of two searches, but takes the maximum of their depth and of their memory.
-fn together(one: Statistics, other: Statistics) -> Statistics {
+pub(super) fn together(one: Statistics, other: Statistics) -> Statistics {
     Statistics {
         distinct: one.distinct + other.distinct,
         generated: one.generated + other.generated,

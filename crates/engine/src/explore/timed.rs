@@ -30,7 +30,7 @@
 //!
 //! # Requests
 //! All requests come at the start, one after the other. With [`Bounds::any_time`], the last one may come at any moment,
-//! such as in the middle of a transfer or between the two steps of a payment.
+//! such as in the middle of a transfer or between the two steps of a payment. A [pass](super::passes) may leave some out.
 //!
 //! # Interleavings
 //! If nodes run statements, timers that are due together are tried in every order, and this does not count as a fault.
@@ -40,12 +40,14 @@
 //! Messages are delayed only on unordered links. On a FIFO link a delay holds back all later messages, which is the
 //! same as a cut. A delayed message takes a hundred hours longer than usual, so everything else happens first. The
 //! adversary ends the delay by delivering the message early, as a user could. Otherwise it arrives eventually.
+//! A [slow wire](super::slow_wire) delays all messages of a link.
 
 use faultline_kernel::{Action, Clock, Dated, Jump, NodeId, Protocol, Rate, Span, Step};
 
 use super::bounds::{Bounds, BudgetCost, Fault};
 use super::packed::{ABOUT_TO_CRASH, DOWN, Memo, PAUSED, Packed, SKEWED};
 use super::state::{HELD, SearchState, Turn, is_held};
+use super::{TimedTask, slow_wire};
 
 /// The rates that are tried for a skewed clock: twice as fast and half as fast.
 const WRONG_RATES: [Option<Rate>; 2] = [Rate::permille(2_000), Rate::permille(500)];
@@ -53,6 +55,20 @@ const WRONG_RATES: [Option<Rate>; 2] = [Rate::permille(2_000), Rate::permille(50
 /// Replaces the content of `turns` with the adversary's possible turns. Returns the next step of the ordinary schedule.
 #[inline]
 pub(super) fn turns(
+    world: &Packed,
+    task: &TimedTask,
+    memo: &mut Memo,
+    turns: &mut Vec<Turn>,
+) -> Option<Step> {
+    let next = turns_within(world, &task.bounds, memo, turns);
+    if task.slows_a_wire {
+        slow_wire::adapt(world, next, memo, turns);
+    }
+    next
+}
+
+#[inline]
+fn turns_within(
     world: &Packed,
     bounds: &Bounds,
     memo: &mut Memo,

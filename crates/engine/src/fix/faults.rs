@@ -9,7 +9,10 @@ use crate::{By, Entry, Timeline};
 
 /// Lists the faults that have happened up to a run's current step.
 fn suffered(run: &Timeline) -> impl Iterator<Item = (Fault, Option<NodeId>)> {
-    run.branch().log()[..run.position()].iter().filter_map(|entry| fault_of(entry.step.action))
+    // The director's delays belong to a slow wire, which is one fault.
+    let given =
+        run.branch().log()[..run.position()].iter().filter(|entry| entry.by != By::Director);
+    given.filter_map(|entry| fault_of(entry.step.action))
 }
 
 pub(super) fn count(run: &Timeline) -> Faults {

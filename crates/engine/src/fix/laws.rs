@@ -3,7 +3,7 @@
 use faultline_kernel::{Action, Span};
 use faultline_protocols::ledger::{Law, Payment, Settlement};
 use faultline_protocols::program::Language;
-use faultline_protocols::{cache, wallet};
+use faultline_protocols::wallet;
 
 use super::Doubt;
 use crate::catalog::Setup;
@@ -12,27 +12,15 @@ use crate::own_code::program::gap;
 use crate::run::is_precursor;
 use crate::{Instruction, Timeline};
 
-/// A variant of the cache's law that does not wait for the end of the run, when every stale balance would have expired.
-const BEFORE_EXPIRY: Law = Law {
-    facts: |score, over| (Law::THE_CACHE_CATCHES_UP.facts)(score, over || !score.under_way),
-    ..Law::THE_CACHE_CATCHES_UP
-};
-
 /// Returns the variant of a lesson's law that applies to `setup`.
 pub(super) fn fitted(law: Law, setup: &Setup) -> Law {
     if setup.settings.program_in(Language::Sql).is_some()
         && law != Law::EVERY_STATEMENT_IS_SIMULATED
     {
         Law::NO_NEVER_QUERY_FINDS_A_ROW
-    } else if is_hidden_by_expiry(law, setup) {
-        BEFORE_EXPIRY
     } else {
         law
     }
-}
-
-pub(super) fn is_hidden_by_expiry(law: Law, setup: &Setup) -> bool {
-    law == BEFORE_EXPIRY && setup.settings.count_of(&cache::EXPTIME) > 0
 }
 
 /// Lists the goal, and then every other law whose breach harms a customer.
@@ -42,15 +30,8 @@ pub(super) fn judged(goal: Law, setup: &Setup) -> Vec<Law> {
     [goal].into_iter().chain(others.map(|law| fitted(*law, setup))).collect()
 }
 
-/// Finds the step at which a run, played to its end, breaks a law that is [`fitted`] to it.
+/// Finds the step at which a run has broken a law.
 pub(super) fn broken_at(run: &Timeline, law: Law) -> Option<usize> {
-    if is_hidden_by_expiry(law, run.setup()) {
-        let mut run = run.clone();
-        return (0..=run.len()).find(|step| {
-            run.seek(*step);
-            law.is_broken(&run.world().score(), || run.is_over())
-        });
-    }
     run.broken().into_iter().find(|(broken, _)| *broken == law).map(|(_, step)| step as usize)
 }
 

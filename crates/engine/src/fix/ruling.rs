@@ -8,7 +8,7 @@ use faultline_protocols::simulation::Simulation;
 use serde::{Deserialize, Serialize};
 
 use crate::Script;
-use crate::explore::{Bounds, Faults};
+use crate::explore::{Bounds, Faults, ScriptFault};
 use crate::own_code::grid;
 use crate::own_code::program::Raised;
 
@@ -70,8 +70,10 @@ pub struct Ruling {
     pub further: Vec<FurtherHarm>,
     /// Whether the wider searches were planned.
     pub(crate) is_widened: bool,
-    /// Whether a wider search gave up.
+    /// Whether a wider search of the fix itself gave up.
     pub is_cut_short: bool,
+    /// Whether a search of the user's result gave up, so that more harm may remain than `further` lists.
+    pub may_leave_more: bool,
 }
 
 /// Harm that a fix lets through, and whose cause decides whether it counts against the fix.
@@ -109,8 +111,6 @@ pub struct Breach {
     pub(crate) faults: Faults,
     /// The run, up to its damage.
     pub script: Script,
-    /// Whether the run's own laws miss the damage, because the stale cache entry expires before the run ends.
-    pub expires: bool,
 }
 
 /// The reason why a trial has no answer.
@@ -145,6 +145,14 @@ impl Ruling {
             | Conclusion::Remains { breach, .. } => Some(breach),
             _ => None,
         }
+    }
+
+    /// Lists the kinds of fault that neither the attack nor a wider search has tried.
+    pub(crate) fn faults_left_out(&self) -> Vec<ScriptFault> {
+        let left_out = |bounds: &Bounds| bounds.left_out(self.world.laws(), [].into_iter()).faults;
+        let (mut faults, wider) = (left_out(&self.bounds), left_out(&Bounds::timed(1)));
+        faults.retain(|fault| !self.is_widened || wider.contains(fault));
+        faults
     }
 
     /// Returns the id of the lesson about the remaining problem, if there is one.

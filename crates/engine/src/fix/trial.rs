@@ -183,6 +183,7 @@ impl Trial {
             further: Vec::new(),
             is_widened: false,
             is_cut_short: false,
+            may_leave_more: false,
         };
         let (searches, shown) = (case.searches().into(), setup.clone());
         Trial { searches, shown, case, run, exploration: None, ruling }
@@ -297,7 +298,10 @@ impl Trial {
         };
         let Some(breach) = found else {
             // What the other mistakes or the user's load do is not the fix's doing, and so leaves no doubt about it.
-            self.ruling.is_cut_short |= found_by != FurtherSearch::WithOtherMistakes;
+            match found_by {
+                FurtherSearch::WithOtherMistakes => self.ruling.may_leave_more = true,
+                FurtherSearch::Attack | FurtherSearch::Wider => self.ruling.is_cut_short = true,
+            }
             return;
         };
         self.searches.push_front(search);
@@ -368,8 +372,7 @@ impl Breach {
 
     fn at(mut run: Timeline, step: usize, law: Law) -> Breach {
         run.seek(step);
-        let expires = laws::is_hidden_by_expiry(law, run.setup());
-        Breach { law, faults: faults::count(&run), script: Script::of(&run, ""), expires }
+        Breach { law, faults: faults::count(&run), script: Script::of(&run, "") }
     }
 
     /// Minimises the counterexample that a search found, and turns it into a breach.

@@ -123,10 +123,18 @@ impl RunToBreach<'_> {
     }
 
     fn faults(&self) -> Vec<InjectedFault> {
-        let actions = self.run.branch().log().iter().take(self.end).map(|entry| entry.step.action);
+        // The director's delays belong to a slow wire, which is one fault.
+        let given = self
+            .run
+            .branch()
+            .log()
+            .iter()
+            .take(self.end)
+            .filter(|entry| entry.by != crate::By::Director);
+        let actions = given.map(|entry| entry.step.action);
         let fault = |action| match action {
             Action::Drop(at) => Some(InjectedFault::Lost(at.from, at.to)),
-            Action::Delay(at, _) => Some(InjectedFault::Late(at.from, at.to)),
+            Action::Delay(at, by) if !by.is_zero() => Some(InjectedFault::Late(at.from, at.to)),
             Action::Duplicate(at) => Some(InjectedFault::Duplicate(at.from, at.to)),
             Action::Cut(from, to) => Some(InjectedFault::Cut(from, to)),
             Action::Crash { node, .. } | Action::CrashSending { node, .. } => {

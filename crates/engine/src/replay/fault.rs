@@ -3,12 +3,13 @@
 //! A run records a fault in pieces: a partition is many cuts, and a pause may end by a later `resume`.
 //! Every tool reads the user's fault from this module, so that all tools agree on it.
 
-use faultline_kernel::{Action, NodeId, Rate, Span, sorted};
+use faultline_kernel::{Action, NodeId, Span, sorted};
 use faultline_protocols::fault::Fault;
 use faultline_protocols::weakness::SpotFault;
 
 use super::interference::{self, Interference, Source};
 use super::played_out;
+use super::script_fault::ScriptFault;
 use crate::run::partition::Partition;
 use crate::{By, Instruction, Timeline};
 
@@ -214,17 +215,13 @@ pub(crate) fn step_of(run: &Timeline, made: &Interference) -> Option<usize> {
 
 /// Returns the action's kind of fault, if any, and the node that it hits. A fault of a link or a message has no node.
 pub(crate) fn fault_of(action: Action) -> Option<(Fault, Option<NodeId>)> {
-    Some(match action {
-        Action::Crash { node, .. } | Action::CrashSending { node, .. } => {
-            (Fault::Crash, Some(node))
-        }
-        Action::Pause(node) => (Fault::Pause, Some(node)),
-        Action::Jump(node, _) => (Fault::Jump, Some(node)),
-        Action::Skew(node, rate) if rate != Rate::TRUE => (Fault::Skew, Some(node)),
-        Action::Cut(..) => (Fault::Cut, None),
-        Action::Drop(_) => (Fault::Drop, None),
-        Action::Duplicate(_) => (Fault::Duplicate, None),
-        Action::Delay(..) => (Fault::Delay, None),
-        _ => return None,
-    })
+    let node = match action {
+        Action::Crash { node, .. }
+        | Action::CrashSending { node, .. }
+        | Action::Pause(node)
+        | Action::Jump(node, _)
+        | Action::Skew(node, _) => Some(node),
+        _ => None,
+    };
+    Some((ScriptFault::of(action)?.counts_as()?, node))
 }

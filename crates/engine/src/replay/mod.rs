@@ -5,6 +5,7 @@ pub(crate) mod fault;
 pub mod interference;
 pub(super) mod renumber;
 pub mod rerun;
+pub(crate) mod script_fault;
 
 use faultline_kernel::Refusal;
 

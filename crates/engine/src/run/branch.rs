@@ -194,7 +194,7 @@ impl Branch {
     }
 
     /// Returns the scheduler's state after `step`.
-    pub(super) fn director(&self, step: usize) -> Cow<'_, Director> {
+    pub(crate) fn director(&self, step: usize) -> Cow<'_, Director> {
         if step == self.len() {
             return Cow::Borrowed(&self.director);
         }

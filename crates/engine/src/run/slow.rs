@@ -1,8 +1,7 @@
 //! Slow wires: a policy of the director, which delays each message of a link once.
 //!
 //! A world knows nothing of them. The step that slows a wire is a delay of [every message](InFlight::every), which
-//! changes no world. Ordinary delays follow, each a step of its own. So slow wires need no variant of `Action`, and add
-//! no states to a search.
+//! changes no world. Ordinary delays follow, each a step of its own. So slow wires need no variant of `Action`.
 
 use faultline_kernel::world::LONGEST_ROUND;
 use faultline_kernel::{Action, InFlight, NodeId, Protocol, Rng, Span};
@@ -28,7 +27,7 @@ impl Slow {
         Action::Delay(InFlight::every(self.from, self.to), self.by)
     }
 
-    fn carries(self, at: InFlight) -> bool {
+    pub(crate) fn carries(self, at: InFlight) -> bool {
         (at.from, at.to) == (self.from, self.to)
     }
 }

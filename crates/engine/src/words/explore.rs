@@ -4,11 +4,12 @@
 
 use faultline_checker::Why;
 use faultline_kernel::NodeId;
+use faultline_protocols::ledger::Law;
 
 use super::narrate::list;
 use super::text::fill;
 use super::{Lang, Text, say};
-use crate::explore::{Bounds, Fault, Faults, Happened, LeftOut, Progress, Way};
+use crate::explore::{Bounds, Fault, Faults, Happened, LeftOut, Progress, ScriptFault, Way};
 
 pub const FIND_BREAK: Text = Text::new("Find a way to break it", "寻找反例");
 
@@ -57,15 +58,26 @@ pub(super) fn counted(lang: Lang, count: u8, fault: Fault) -> String {
     say(lang, "{0} {1}", "{0} 次{2}", &[&count.to_string(), english, kind(lang, fault)])
 }
 
-/// Describes what a search with these bounds did not try. Returns an empty string if it tried everything.
-pub fn left_out(lang: Lang, names: &[String], bounds: &Bounds) -> String {
+/// Names the faults that a search did not try. Returns `None` if it tried all.
+pub(super) fn not_tried(lang: Lang, faults: &[ScriptFault]) -> Option<String> {
+    let title = |fault: &ScriptFault| match *fault {
+        ScriptFault::Counted(fault) => fault_title(lang, fault),
+        ScriptFault::ClockBack => Text::new("set a clock back", "回拨时钟").say(lang),
+        ScriptFault::SlowWire => Text::new("slow down a wire", "链路变慢").say(lang),
+        ScriptFault::TwoWayCut => Text::new("cut a link both ways", "双向切断链路").say(lang),
+        ScriptFault::EarlyTimer => Text::new("fire a timer early", "提前触发定时器").say(lang),
+        ScriptFault::EarlyMessage => Text::new("deliver a message early", "提前投递消息").say(lang),
+    };
+    let titles = Vec::from_iter(faults.iter().map(title)).join(sep(lang));
+    (!faults.is_empty()).then(|| say(lang, "Not tried: {}.", "没有试过：{}。", &[&titles]))
+}
+
+/// Describes what a search of `laws` within `bounds` did not try. Returns an empty string if it tried everything.
+pub fn left_out(lang: Lang, names: &[String], bounds: &Bounds, laws: &[Law]) -> String {
     let nodes = (0..).take(names.len()).map(NodeId);
-    let LeftOut { faults, nodes } = bounds.left_out(nodes);
-    let faults: Vec<&str> = faults.into_iter().map(|fault| fault_title(lang, fault)).collect();
+    let LeftOut { faults, nodes } = bounds.left_out(laws, nodes);
+    let faults = not_tried(lang, &faults);
     let nodes: Vec<String> = nodes.iter().map(|id| names[id.index()].clone()).collect();
-    let faults = (!faults.is_empty()).then(|| {
-        fill(Text::new("Not tried: {}.", "没有试过：{}。").say(lang), &[faults.join(sep(lang))])
-    });
     let nodes = (!nodes.is_empty()).then(|| {
         let words = Text::new(
             "{} never crashed, paused or had a wrong clock.",

@@ -3,9 +3,9 @@
 use faultline_checker::Why;
 use faultline_kernel::Action;
 use faultline_protocols::ledger::Law;
-use faultline_protocols::wallet;
+use faultline_protocols::{cache, wallet};
 
-use super::explore::{faults, quoted, reason, sep, with_commas};
+use super::explore::{faults, not_tried, quoted, reason, sep, with_commas};
 use super::narrate::{
     list, setting, shown_name, shown_names, span, spoken_names, subject, suggestion,
 };
@@ -263,11 +263,15 @@ pub fn sentence(lang: Lang, ruling: &Ruling) -> String {
         let names = list(lang, &wallet::found(run.world().world()).cloned().collect::<Vec<_>>());
         said.push(say(lang, "The tables show: {}.", "表里出现了：{}。", &[&names]));
     }
-    if ruling.breach().is_some_and(|breach| breach.expires) {
+    if let Some(Breach { law, script, .. }) = ruling.breach()
+        && *law == Law::THE_CACHE_CATCHES_UP
+        && script.setup.settings.offers(cache::EXPTIME.name)
+        && script.setup.settings.count_of(&cache::EXPTIME) > 0
+    {
         said.push(say(
             lang,
-            "The old balance stays until it expires, so only the end of the run looks right.",
-            "旧余额会一直留到缓存过期，所以只是运行结束时看起来正常。",
+            "The old balance stays until it expires.",
+            "旧余额会一直留到缓存过期。",
             &[],
         ));
     }
@@ -393,11 +397,12 @@ pub fn bounds(lang: Lang, ruling: &Ruling) -> String {
         if ruling.is_widened {
             said.push(say(
                 lang,
-                "It also faced one fault of any kind, a second click where there is one, and its listed workloads.",
-                "另外还检验了任意类型的单个故障、重复点击（如果有），以及为它列出的负载。",
+                "It also faced one fault of each other kind, a second click where there is one, and its listed workloads.",
+                "另外还检验了其他类型的单个故障、重复点击（如果有），以及为它列出的负载。",
                 &[],
             ));
         }
+        said.extend(not_tried(lang, &ruling.faults_left_out()));
         said.push(say(
             lang,
             "{} states searched.",

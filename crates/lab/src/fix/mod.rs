@@ -3,6 +3,8 @@
 //! The engine's `fix` module searches. This one names the mistakes behind what the search finds, and writes the words.
 
 mod judge;
+#[cfg(test)]
+mod replay_tests;
 mod requests;
 #[cfg(test)]
 mod tests;

@@ -172,8 +172,9 @@ fn wrong_answers_at_the_searchs_bounds_end_no_mistake() {
         (&*lock, "work=1ms"),
         (&*lock, "persistence=fsync-always watchdog=on recheck=on"),
         (&*lock.replace("at 0s", "set lease 35s\nat 0s"), "lease=300s"),
-        // From 2 s on, the step is sent again in time, and the harm needs two faults.
         (saga, "deadline=1900ms"),
+        // From 2 s on, the step is sent again in time, and the harm needs a slow wire.
+        (saga, "deadline=600s"),
         (saga, "deadline=1ms"),
         (SETNX, "fencing=on"),
         (WEBHOOKS, "older=forward-only answer=after-commit"),
@@ -265,8 +266,24 @@ fn a_search_that_has_not_ended_is_not_green() {
     assert_eq!([whole, stopped].map(|judge| judge.verdict().standing()), [Holds, Undecided]);
 }
 
+#[test]
+#[ignore = "thorough"]
+fn a_fix_says_so_if_the_search_under_the_users_load_stops_early() {
+    let verdict = |load: &str| {
+        let script = format!(
+            "run cache/cache-aside\n{load}\nat 0s show balance 1\nat 0s submit payment 1\nwhen database reads pause app-b 1s"
+        );
+        verdict_on(&script, "permit")
+    };
+    let (light, heavy) = (verdict("set payments 1"), verdict("set payments 3\nset readers 9"));
+    assert_eq!([&light, &heavy].map(|verdict| verdict.standing()), [Holds, Holds]);
+    let says_so = |verdict: &FixVerdict| verdict.remarks(Lang::En).contains("stopped early");
+    assert!(!says_so(&light) && says_so(&heavy), "{heavy:?}");
+    assert!(!heavy.headline(Lang::En).contains("cannot break it"));
+}
+
 /// Lists a protocol's mistakes that can break a law, and its limits, each in the plainest setup that has it.
-fn flaws(entry: &'static Entry) -> Vec<(&'static DeclaredMistake, Setup)> {
+pub(super) fn flaws(entry: &'static Entry) -> Vec<(&'static DeclaredMistake, Setup)> {
     let variants = |setup: &Setup| {
         let values =
             entry.knobs.switches.iter().flat_map(|it| it.values.iter().map(|value| it.at(value)));

@@ -19,6 +19,11 @@ pub const NO_CURE: Text = Text::new(
 const COMES_BACK: Text =
     Text::new("the machine must come back with its disk", "崩溃的机器必须能带着磁盘数据恢复");
 
+const STOPPED_EARLY: Text = Text::new(
+    "A search stopped early at its limit, so other harm may remain.",
+    "有一项搜索达到上限，提前停止了，可能还有其他隐患。",
+);
+
 /// Gives the verdict in one line: `Holds, but Redis must keep its counter.`
 pub(super) fn headline(
     lang: Lang,
@@ -35,12 +40,20 @@ pub(super) fn headline(
     };
     let but = |clause: &str| say(lang, "{}, but {}.", "{}，但 {}。", &[holds.say(lang), clause]);
     let Some(harm) = harms.first().filter(|harm| harm.weight < HarmWeight::Remains) else {
+        let has_no_damage = harms.iter().all(|harm| is_precursor(harm.breach.law));
         return match ruling.grade().works() {
             true if ruling.is_cut_short => {
                 but(Text::new("a wider search did not finish", "更大范围的搜索没有完成").say(lang))
             }
             true if context.needs_restart => but(COMES_BACK.say(lang)),
-            true if !context.is_in_lesson && harms.iter().all(|it| is_precursor(it.breach.law)) => {
+            true if !context.is_in_lesson && ruling.may_leave_more && has_no_damage => {
+                but(Text::new(
+                    "the search under your settings stopped early",
+                    "按你的设置进行的搜索提前停止了",
+                )
+                .say(lang))
+            }
+            true if !context.is_in_lesson && has_no_damage => {
                 say(lang, "Holds: the search cannot break it.", "有效：搜索未能攻破。", &[])
             }
             true if !context.is_in_lesson => {
@@ -128,7 +141,7 @@ pub(super) fn sentence(
     }
 }
 
-/// Says which harm makes a fix conditional, and what the fix assumes.
+/// Says which harm makes a fix conditional, what the fix assumes, and whether a search stopped early.
 pub(super) fn remarks(
     lang: Lang,
     context: &FixContext,
@@ -145,7 +158,10 @@ pub(super) fn remarks(
         say(lang, "Still possible: {}.", "仍可能发生：{}。", &[&described(lang, harm)])
     });
     let assumptions = context.assumptions.iter().map(|assumption| assumption.say(lang).to_owned());
-    Vec::from_iter(condition.into_iter().chain(assumptions)).join(Text::new(" ", "").say(lang))
+    let stopped =
+        (ruling.is_cut_short || ruling.may_leave_more).then(|| STOPPED_EARLY.say(lang).to_owned());
+    Vec::from_iter(condition.into_iter().chain(assumptions).chain(stopped))
+        .join(Text::new(" ", "").say(lang))
 }
 
 /// Says what remains, unless the verdict's sentence does.

@@ -43,10 +43,10 @@ fn ends_at_its_damage(ruling: &Ruling) -> bool {
     let Some(breach) = ruling.breach() else { return true };
     let played = Script::parse(&breach.script.to_string()).unwrap().play();
     let damage = (breach.law, played.timeline.len() as u32);
-    played.error.is_none() && (breach.expires || played.timeline.broken().contains(&damage))
+    played.error.is_none() && played.timeline.broken().contains(&damage)
 }
 
-/// Tells whether the run on which the stage ends agrees with the verdict. A stale balance counts before it expires.
+/// Tells whether the run on which the stage ends agrees with the verdict.
 fn is_pictured(ruling: &Ruling, lesson: &Script, fix_it: &FixIt, fix: &Fix) -> bool {
     let goal = fix_it.goal.law;
     let same = same_run_up_to(goal, &fix.terms(lesson, fix_it).0, &fix.setup(&lesson.setup));
@@ -54,11 +54,7 @@ fn is_pictured(ruling: &Ruling, lesson: &Script, fix_it: &FixIt, fix: &Fix) -> b
         return !same.is_unsettled() && same.broken().iter().all(|(law, _)| *law != goal);
     }
     match ruling.breach().filter(|_| ruling.grade().needs_attack(&same)) {
-        Some(breach) => {
-            let attack = breach.script.play().timeline;
-            !attack.broken().is_empty()
-                || breach.law.is_broken(&attack.world().score(), || attack.is_over())
-        }
+        Some(breach) => !breach.script.play().timeline.broken().is_empty(),
         None => !same.broken().is_empty(),
     }
 }

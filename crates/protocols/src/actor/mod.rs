@@ -144,6 +144,11 @@ impl<A: Actor> Seen<'_, A> {
         (self.remaining)(timer)
     }
 
+    /// Tells whether a timer is set and has not fired yet.
+    pub(crate) fn is_set(&self, timer: &A::Timer) -> bool {
+        (self.remaining)(timer).is_some()
+    }
+
     /// Tells whether a timer runs and is not due yet. In [`Actor::report`], this keeps a search much faster than
     /// [`Seen::remaining`] does.
     pub fn has_time_left(&self, timer: &A::Timer) -> bool {

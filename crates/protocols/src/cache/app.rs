@@ -193,6 +193,8 @@ impl Actor for App {
     fn report(&self, node: &Seen<'_, Self>, score: &mut Score) {
         // The first reader looks at alice's balance.
         score.looked_at.push(self.cache(Job::Show(1), *node.disk));
+        let deletes_again = |id: u8| Timer::DeleteAgain(Job::Pay(PaymentId(id.into())));
+        score.under_way |= (1..=self.workload.payments).any(|id| node.is_set(&deletes_again(id)));
     }
 
     fn card(&self, node: &Seen<'_, Self>) -> Card {

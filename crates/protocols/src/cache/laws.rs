@@ -57,19 +57,20 @@ impl Law {
         },
     };
 
-    /// Once all payments are settled and nothing more happens, nobody finds a stale balance in the cache.
+    /// Once all payments are settled and nothing is under way, nobody finds a stale balance in the cache. The law does
+    /// not wait for the end of the run, because by then every copy with an expiry is gone.
     pub const THE_CACHE_CATCHES_UP: Law = Law {
         name: "the_cache_catches_up",
         title: Text::new("The cache catches up", "缓存最终与数据库一致"),
         sentence: Text::new(
-            "When all payments are settled and nothing more happens, nobody finds an old balance in the cache.",
-            "所有付款都有结果、不再发生任何事情之后，没有人会从缓存里读到旧余额。",
+            "Once all payments are settled and no message or deletion is pending, the cache has no old balance, even one that will expire.",
+            "所有付款都有结果，也没有在途消息和待执行的删除之后，缓存里不能留着旧余额，即使它稍后会过期。",
         ),
         breach: Text::new("old balance in the cache", "缓存里留着旧余额"),
         rests_on_clocks: false,
         is_of_the_end: false,
         facts: |score, over| {
-            let is_calm = over && !score.books.payments.iter().any(is_open);
+            let is_calm = (over || !score.under_way) && !score.books.payments.iter().any(is_open);
             let in_database = score.books.accounts.first().map(|account| account.balance);
             let fact = |claim: &Claim| match claim.kind {
                 Claimed::Shows(balance) => {

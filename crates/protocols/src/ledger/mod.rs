@@ -94,8 +94,8 @@ pub struct Score {
     pub endings: faultline_sql::Endings,
     /// The payments that nothing has stood in the way of, so that there is no reason to decline them.
     pub unhindered: Vec<PaymentId>,
-    /// Whether a message is in flight, which may carry data that no node has. In Checkout, a message that a node has
-    /// yet to send also counts.
+    /// Whether a message is in flight, which may carry data that no node has. In Checkout and Cache, a message that a
+    /// node has yet to send also counts.
     pub under_way: bool,
 }
 

@@ -94,6 +94,14 @@ impl Memo {
         *self = Memo { effort: self.effort, other_bulk: self.bulk(), ..Memo::new(task) };
     }
 
+    /// Makes the cache judge by the laws of `task`, which may differ from those of the task that it was made for.
+    pub(in super::super) fn judge_by(&mut self, task: &TimedTask) {
+        if self.verdicts.laws != task.laws {
+            self.other_bulk += self.verdicts.scores.bulk;
+            self.verdicts = Verdicts::new(&task.laws, task.start.world.nodes().count());
+        }
+    }
+
     /// Returns the extra work for large values, which [`Memo::effort`] does not include. Values can grow without bound,
     /// as when a bank books every retry.
     pub(in super::super) fn bulk(&self) -> u64 {

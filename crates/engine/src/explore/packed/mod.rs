@@ -10,6 +10,7 @@
 mod interner;
 mod memo;
 mod quiescence;
+mod slow;
 mod step;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -22,6 +23,7 @@ use faultline_protocols::actor::{System, World};
 
 use super::bounds::Budget;
 use super::state::{HELD, SearchState, is_held};
+use crate::run::slow::Slow;
 
 pub(super) use memo::Memo;
 
@@ -86,6 +88,8 @@ pub(super) struct Packed {
     /// The messages in flight, sorted by link and then by position on the link.
     pub(super) flights: Vec<PackedMessage>,
     pub(super) cuts: Vec<(NodeId, NodeId)>,
+    /// The wire that the search has slowed down. Its delay is zero once it is fast again.
+    pub(super) slow: Option<Slow>,
     /// The commands that were not given yet.
     pub(super) open: Vec<u16>,
     /// The union of all nodes' flags.
@@ -106,6 +110,7 @@ impl Packed {
                 .map(|(at, it)| memo.pack_message((at.from, at.to), it.remaining, &it.message))
                 .collect(),
             cuts: world.network().cuts().collect(),
+            slow: None,
             open: commands.filter(|nth| !world.was_given(*nth)).collect(),
             budget: *budget,
         }
@@ -168,6 +173,7 @@ impl Packed {
         self.flights.clone_from(&other.flights);
         self.cuts.clone_from(&other.cuts);
         self.open.clone_from(&other.open);
+        self.slow = other.slow;
         self.flags = other.flags;
         self.budget = other.budget;
     }
@@ -242,8 +248,8 @@ impl Packed {
 
     /// Hashes the state, except for the adversary's remaining time. The result is the same on every thread.
     ///
-    /// The remaining time of a delayed message is ignored too. Otherwise nodes that retry for ever would never repeat a
-    /// state.
+    /// The remaining time of a delayed message is ignored too, and so are its copies on a slow wire. Otherwise nodes that
+    /// retry for ever would never repeat a state.
     #[inline]
     pub(super) fn fingerprint(&self, memo: &mut Memo) -> u128 {
         let (faults, kinds) = self.budget.faults();
@@ -255,10 +261,20 @@ impl Packed {
         words.extend(self.timers.iter().map(|it| it.left.as_ns().to_le_bytes()));
         words.extend(self.cuts.iter().map(|(from, to)| [from.0, to.0, 0, 0, 0, 0, 0, 0]));
         words.extend(self.open.iter().map(|nth| u64::from(*nth).to_le_bytes()));
+        if let Some(Slow { from, to, by }) = self.slow_wire() {
+            words.push((by.as_us() << 16 | u64::from(from.0) << 8 | u64::from(to.0)).to_le_bytes());
+        }
+        let first_flight = words.len();
         for flight in &self.flights {
             let remaining = if is_held(flight.remaining) { HELD } else { flight.remaining };
             let place = remaining.as_us() << 16 | u64::from(flight.link());
-            words.extend([place, flight.hash].map(u64::to_le_bytes));
+            let pair = [place, flight.hash].map(u64::to_le_bytes);
+            let is_copy = self.slow.is_some()
+                && remaining == HELD
+                && words[first_flight..].as_chunks().0.contains(&pair);
+            if !is_copy {
+                words.extend(pair);
+            }
         }
         xxhash_rust::xxh3::xxh3_128(words.as_flattened())
     }

@@ -28,7 +28,8 @@ impl Packed {
     /// rejects a world on the way.
     fn goes_round(&self, memo: &mut Memo, passes: impl Fn(&Packed, &mut Memo) -> bool) -> bool {
         let Some(mut next) = self.ordinary_step() else { return false };
-        let mut world = self.clone();
+        // The kernel knows of no slow wire, and a counterexample ends it.
+        let mut world = Packed { slow: None, ..self.clone() };
         world.elapse(next.wait, memo);
         let (mut start, mut rounds) = (world.clone(), 0u32);
         let (mut passed, mut longest) = (next.wait, Span::ZERO);

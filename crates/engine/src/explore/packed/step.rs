@@ -5,6 +5,7 @@ use faultline_kernel::{Action, InFlight, Rng, Span, Step};
 
 use super::{ABOUT_TO_CRASH, DATED, DOWN, Memo, PAUSED, Packed, PackedMessage, SKEWED, Timer};
 use crate::explore::state::{Turn, is_held};
+use crate::run::slow::Slow;
 
 impl Packed {
     /// Applies a turn, which must be possible in this world. Returns the index of its cached effect on a node, if any.
@@ -32,6 +33,7 @@ impl Packed {
     fn has_fault_to_end(&self) -> bool {
         self.flags & (PAUSED | DOWN | SKEWED) != 0
             || !self.cuts.is_empty()
+            || self.slow_wire().is_some()
             || self.flights.iter().any(|it| is_held(it.remaining))
     }
 
@@ -106,7 +108,7 @@ impl Packed {
             self.timers.copy_within(end.., first);
             self.timers.truncate(first + self.timers.len() - end);
         }
-        effect.sends.iter().for_each(|flight| self.send(*flight));
+        effect.sends.iter().for_each(|flight| self.send(self.slowed(*flight)));
         Some(number)
     }
 
@@ -114,6 +116,9 @@ impl Packed {
         match action {
             Action::Deliver(at) | Action::Drop(at) => _ = self.flights.remove(self.place(at)),
             Action::Duplicate(at) => self.send(self.flights[self.place(at)]),
+            Action::Delay(at, by) if at.is_every() => {
+                self.change_wire(Slow { from: at.from, to: at.to, by })
+            }
             Action::Delay(at, by) if !memo.is_fifo(at.from, at.to) => {
                 let flight = self.flights.remove(self.place(at));
                 self.send(PackedMessage { remaining: flight.remaining + by, ..flight });
@@ -138,7 +143,7 @@ impl Packed {
     }
 
     #[inline]
-    fn send(&mut self, mut flight: PackedMessage) {
+    pub(super) fn send(&mut self, mut flight: PackedMessage) {
         let mut place = self.flights.len();
         self.flights.push(flight);
         while place > 0 {

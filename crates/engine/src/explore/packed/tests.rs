@@ -8,6 +8,8 @@ use rand_pcg::Pcg32;
 use super::{Memo, Packed};
 use crate::Script;
 use crate::catalog::{self, Setup};
+use crate::explore::passes::Pass;
+use crate::explore::route::Route;
 use crate::explore::{Bounds, Fault, Question, TimedTask, at_the_start, timed};
 use crate::own_code::program::script_of;
 
@@ -27,7 +29,7 @@ fn compare(setup: &Setup, walks: u64) -> u64 {
             assert_eq!(packed.is_broken(&mut memo), !real.broken(&task.laws).is_empty(), "{name}");
             assert_eq!(packed.ordinary_step(), real.world.ordinary_step(), "{name}");
             assert_eq!(packed.is_over(&mut memo), real.world.is_over(), "{name}, seed {seed}");
-            timed::turns(&packed, &task.bounds, &mut memo, &mut turns);
+            timed::turns(&packed, &task, &mut memo, &mut turns);
             assert!(turns.iter().all(|turn| real.may(&turn.step.action).is_ok()), "{name}");
             let choices = if dice.random_ratio(1, 8) { turns.len().max(1) } else { 1 };
             let Some(turn) = turns.get(dice.random_range(0..choices as u32) as usize) else {
@@ -77,4 +79,40 @@ fn packed_worlds_step_as_the_kernel_does_with_a_python_program() {
         let script = Script::parse(&script_of(recipe.text)).expect("a recipe is a program");
         assert!(compare(&script.setup, 5) > 50);
     }
+}
+
+/// The search fixes a slow wire's delay late and has no steps for it. A script names the delay at the start.
+#[test]
+fn a_walk_over_a_slow_wire_ends_in_the_same_world_as_its_script() {
+    let mut slowed = 0;
+    for entry in sweep(catalog::all()) {
+        let setup = Setup::of(entry);
+        let bounds = Bounds { within: Bounds::outlasting(&setup), ..Bounds::timed(1) };
+        let from = at_the_start(&setup, bounds.way);
+        let question = Question::new(bounds, from.world().laws());
+        let base = TimedTask::new(&from, &question);
+        let last = Pass::all(&base.start.world, &question, 1).pop_back().expect("a pass");
+        let task = last.task(base, &question);
+        let (mut memo, mut turns) = (Memo::new(&task), Vec::new());
+        for seed in 0..by_tier(8, 30) {
+            let mut dice = Pcg32::new(seed, 3);
+            let (mut packed, mut route) = (task.first_world(&mut memo), Route::default());
+            for _ in 0..120 {
+                let next = timed::turns(&packed, &task, &mut memo, &mut turns);
+                let choices = if dice.random_ratio(1, 4) { turns.len().max(1) } else { 1 };
+                let Some(turn) = turns.get(dice.random_range(0..choices as u32) as usize) else {
+                    break;
+                };
+                packed.take(turn, &mut memo);
+                route.push(*turn, next);
+            }
+            let found = route.on_the_kernel(&task);
+            let text = found.script(&from, "").expect("it can be played").to_string();
+            let run = Script::parse(&text).expect("a script").play().timeline;
+            assert!(*run.world().world() == packed.unpack(&memo).world, "{text}");
+            assert!(!text.contains("\ndelay "), "the wire delays its messages itself: {text}");
+            slowed += usize::from(found.slows_a_wire());
+        }
+    }
+    assert!(slowed > by_tier(5, 1_000), "only {slowed} walks had a slow wire");
 }

@@ -20,7 +20,7 @@ pub(super) enum Judged {
 
 /// A cache of the scores that a search has seen, and of the laws' verdict on each.
 pub(super) struct Verdicts {
-    laws: Vec<Law>,
+    pub(super) laws: Vec<Law>,
     /// The interned scores. Number 0 is the empty score without messages in flight, and number 1 the one with them.
     pub(super) scores: Interner<Score>,
     /// The score after a node's report, keyed by the previous score, the node's state and its due timers. The value is

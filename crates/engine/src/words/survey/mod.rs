@@ -11,7 +11,7 @@ use super::narrate::{span, spoken_names};
 use super::text::fill;
 use super::{Lang, Text, say};
 use crate::explore::{
-    Bounds, Fault, Faults, Finding, Mistake, OutageHarm, Outcome, PlannedSearch, Purpose,
+    Bounds, Fault, Faults, Finding, Found, Mistake, OutageHarm, Outcome, PlannedSearch, Purpose,
     SearchPlan, Way,
 };
 
@@ -200,6 +200,9 @@ pub(crate) fn with(lang: Lang, finding: &Finding) -> String {
             Text::new("by the order of events", "仅因事件的顺序")
         }
         (.., Faults::NONE) => Text::new("with no faults", "在没有故障时"),
+        _ if finding.found().is_some_and(Found::slows_a_wire) => {
+            Text::new("with 1 slow wire", "在 1 条链路变慢后")
+        }
         _ => Text::new("with {}", "在 {}后"),
     };
     let takes = words.say(lang).replace("{}", &faults(lang, used));

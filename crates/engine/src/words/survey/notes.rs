@@ -6,7 +6,9 @@ use faultline_protocols::settings::{Setting, Value};
 
 use super::{counted_runs, is_known};
 use crate::catalog::Setup;
-use crate::explore::{Bounds, CutOff, Mistake, Outcome, Purpose, SearchPlan, Timeouts, Way};
+use crate::explore::{
+    Bounds, CutOff, Mistake, Outcome, Purpose, Question, SearchPlan, Timeouts, Way,
+};
 use crate::words::explore::{happened, kind, left_out, sep, with_commas};
 use crate::words::narrate::{shown_names, span};
 use crate::words::{Lang, Text};
@@ -37,7 +39,7 @@ pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
         held.filter(|it| !matches!(it.part.purpose, Purpose::Outage { .. } | Purpose::Alone(_)));
     notes.extend(cut_off(lang, held.map(|it| it.cut_off).collect()));
     notes.extend(survey.from.awaits_second_click().then(|| CLICKS_TWICE.say(lang).to_owned()));
-    notes.extend(faults(lang, bounds));
+    notes.extend(faults(lang, survey));
     notes.extend(deadline(lang, survey));
     if survey
         .findings
@@ -45,12 +47,17 @@ pub(crate) fn notes(lang: Lang, survey: &SearchPlan) -> Vec<String> {
         .any(|it| it.part.purpose == Purpose::Asked && it.part.question.bounds != *bounds)
     {
         let in_the_end = Text::new(
-            "Pauses and cuts may last for ever, so settlement is not checked under them.",
-            "暂停和网络中断可能永不结束，所以不在这两种故障下检查最终是否有结果。",
+            "Pauses, cuts and slow wires may last for ever, so settlement is not checked under them.",
+            "暂停、网络中断和链路变慢可能永不结束，所以不在这些故障下检查最终是否有结果。",
         );
         notes.push(in_the_end.say(lang).to_owned());
     }
-    notes.push(left_out(lang, &shown_names(lang, survey.from.world()), bounds));
+    notes.push(left_out(
+        lang,
+        &shown_names(lang, survey.from.world()),
+        bounds,
+        &survey.question.laws,
+    ));
     notes.retain(|note| !note.is_empty());
     notes
 }
@@ -181,7 +188,8 @@ fn deadline(lang: Lang, survey: &SearchPlan) -> Vec<String> {
 }
 
 /// Says which faults a timed search tried, and when.
-fn faults(lang: Lang, bounds: &Bounds) -> Vec<String> {
+fn faults(lang: Lang, survey: &SearchPlan) -> Vec<String> {
+    let Question { bounds, laws, .. } = &survey.question;
     let mut notes = Vec::new();
     if bounds.way > (Way::Timed { faults: 0 }) {
         let kinds: Vec<&str> = bounds.faults.kinds().map(|fault| kind(lang, fault)).collect();
@@ -190,6 +198,13 @@ fn faults(lang: Lang, bounds: &Bounds) -> Vec<String> {
             "在前 {}内的每个时刻尝试了：{}。",
         );
         notes.push(fill(words.say(lang), &[span(lang, bounds.within), kinds.join(sep(lang))]));
+    }
+    if !bounds.judged_under_slow_wire(laws).is_empty() {
+        let words = Text::new(
+            "A slow wire was also tried, as the only fault. On a TCP connection, only a cut makes messages late.",
+            "还尝试了链路变慢，此时没有其他故障。TCP 连接上的消息只会因网络中断而迟到。",
+        );
+        notes.push(words.say(lang).to_owned());
     }
     if bounds.any_time {
         let words = Text::new(

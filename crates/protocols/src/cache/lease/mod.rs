@@ -77,8 +77,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     )
     .weaknesses(&[weakness(SpotFault::Pause(Span::s(1)), Machine::Worker, "cache stampede")])
     .dialect(&super::waste::STAMPEDE)
-    .assuming(&[PAYMENT_IS_RETRIED])
-    .only_costly(&["on-expiry everybody-reads"]),
+    .assuming(&[PAYMENT_IS_RETRIED]),
 ];
 
 pub(super) const STORIES: &[&str] = &[include_str!("leases.story"), include_str!("stampede.story")];

@@ -44,8 +44,8 @@ pub(super) const ON_EXPIRY: Switch = Switch {
             "everybody-reads",
             Text::new("everybody reads", "所有人都去查"),
             Text::new(
-                "All who look at that moment find nothing, and ask the database at once.",
-                "那一刻查看的人都发现缓存为空，于是同时去查数据库。",
+                "All who look at that moment find nothing, and ask the database at once. A slow one can store an old balance.",
+                "那一刻查看的人都发现缓存为空，于是同时去查数据库。慢的读请求还可能回填旧余额。",
             ),
         ),
     ],
