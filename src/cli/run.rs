@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_engine::judge::note_on_gap;
 use faultline_engine::own_code::program::last_exception;
 use faultline_engine::script::{LawReport, Performance, Script, judge};
 use faultline_engine::words::{Lang, narrate};
@@ -102,7 +103,9 @@ impl RunOutput {
     /// Says how the run ends, in a sentence.
     fn conclusion(&self) -> String {
         let laws = judge(&self.performance.timeline);
-        let broken = laws.iter().filter_map(|report| Some((report.broken_at?, report.law)));
+        let run = &self.performance.timeline;
+        let certain = laws.iter().filter(|report| !run.gap_precedes(report.law));
+        let broken = certain.filter_map(|report| Some((report.broken_at?, report.law)));
         let open = laws.iter().find(|report| report.verdict != Verdict::Holds);
         match (self.outcome(), broken.min_by_key(|(step, _)| *step), open) {
             (_, Some((step, law)), _) => format!(
@@ -149,7 +152,7 @@ impl RunOutput {
         if let Some(raised) = last_exception(run) {
             complain(&raised.to_string());
         }
-        refusal(run).iter().for_each(|why| complain(why));
+        refusal(run).or_else(|| note_on_gap(Lang::En, run)).iter().for_each(|why| complain(why));
         if let Some(halt) = &self.performance.error {
             complain(&halt.to_string());
         } else if self.script.moves.is_empty() {

@@ -392,7 +392,11 @@ fn a_mistake_brings_its_workload_unless_the_user_has_set_another() {
 #[ignore = "thorough"]
 fn random_runs_find_a_script_or_nothing_but_never_a_proof() {
     let (code, text) = said("commit/two-phase --random 500");
-    assert!(code == Some(3) && text.starts_with("Nothing found in 500 runs."), "{text}");
+    assert!(code == Some(3) && text.starts_with("No breach of “"), "{text}");
+    assert!(
+        text.contains("“Money is conserved”") && text.contains("” found in 500 runs."),
+        "{text}"
+    );
     assert!(!text.contains("holds"), "{text}");
 
     let (code, text) = said("lock/redis --set fencing=off --random 5000 --seed 7");

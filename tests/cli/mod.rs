@@ -17,6 +17,7 @@ mod outages;
 #[cfg(target_os = "linux")]
 mod process;
 mod python;
+mod python_harm;
 mod released_class;
 mod rush_hour;
 mod sql;

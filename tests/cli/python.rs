@@ -32,7 +32,7 @@ fn a_pass_says_what_was_tried_and_leaves_the_counts_to_json() {
          Tried: crash, pause, cut, drop, duplicate, delay.\n\
          Partly tried: errors, outages, declines, forgotten keys, three orders.\n\
          Line 8 never ran.\n\
-         This is no proof. Not tried: more faults, delays that outlast a key, connections refused at once, many orders, rare numbers or dates.\n\
+         This is no proof. Not tried: more faults, delays that outlast a key, long outages of Redis, many orders, rare numbers or dates.\n\
          Amounts are not judged.\n"
     );
     let report = json(&run(&["explore", &file, "--json"]));
@@ -214,7 +214,8 @@ fn a_gateway_waits_for_a_worker_that_polls_for_another_order() {
 #[test]
 fn a_program_that_fails_without_faults_is_told_why() {
     for (body, why) in [
-        ("return", "Does pay(order) charge the order?"),
+        ("return False", "Does pay(order) charge the order?"),
+        ("bank.charge(order, key=order)\n    return False", "though the bank has charged"),
         ("time.sleep(600)\n    bank.charge(order, key=order)", "line 4: pay still waits here"),
         (
             "requests.post('https://bank/charges', json={'order': f'{order:x}'})",

@@ -54,12 +54,14 @@ fn a_program_that_pays_nobody_is_refused_with_its_line() {
         ("syntax", "line 3: SyntaxError"),
         ("typo", "line 9: bank.chrage is not simulated"),
         ("receipt", "line 7: the format 'zz'"),
-        ("denied", "pay(order) returns False, though the bank has charged"),
     ] {
         let output = explore(&format!("tests/data/workers/bad-{program}.py"));
         assert_eq!(output.status.code(), Some(2), "{program}");
         assert!(stderr(&output).contains(why), "{program}: {}", stderr(&output));
     }
+    let denied = explore("tests/data/workers/bad-denied.py");
+    assert_eq!(denied.status.code(), Some(1), "it charges twice without a fault");
+    assert!(stdout(&denied).contains("pay(order) returns False, though the bank has charged"));
     let output = run(&["run", "tests/data/workers/bad-syntax.py"]);
     assert_eq!((output.status.code(), stdout(&output).as_str()), (Some(2), ""));
 }

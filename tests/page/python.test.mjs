@@ -44,6 +44,7 @@ test("a program that passes is told what was tried and what was not, and never t
   await openEditor(page);
   await code(page).fill(readFileSync(`${root}/tests/data/workers/judged/unused-option.py`, "utf8"));
   await button(page, "Find a way to break it").click();
+  await page.locator(".lab").getByRole("heading", { name: "No double charge or false “paid” found", level: 2 }).waitFor();
   await page.locator(".lab").getByText("No double charge found").first().waitFor();
   const answer = await page.locator(".lab").innerText();
   assert.match(answer, /Tried: crash.*\s+Partly tried: .*forgotten keys.*\s+Line 8 never ran\.\s+This is no proof\. .*delays that outlast a key.*\s+Amounts are not judged\./);

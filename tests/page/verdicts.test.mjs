@@ -144,7 +144,7 @@ test("a bank that books without end still gets an answer, which says what is und
 test("random runs find what takes two crashes of Redis, and prove nothing of two-phase commit", async () => {
   for (const [id, outcome, said] of [
     ["lock/redis", "It breaks", /^Not safe: random run \d+ breaks/],
-    ["commit/two-phase", "Nothing found", /^Nothing found in 20,000 runs\. That is no proof/],
+    ["commit/two-phase", "No random run broke a safety law", /^No breach of “.+” found in 20,000 runs\. That is no proof/],
   ]) {
     const { page, close } = await site.open({ ...still, prepare });
     await choose(page, id, [["fencing", "on"]]);

@@ -16,6 +16,7 @@ mod own_transfer;
 mod raft_given_logs;
 mod raft_membership;
 mod redis_locks;
+mod refused_connections;
 mod twice;
 mod two_phase;
 mod xa;

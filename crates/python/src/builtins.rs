@@ -17,8 +17,8 @@ const TYPES: &[&str] = words! {
 
 const FUNCTIONS: &[&str] = words! {
     isinstance len _host getattr hasattr setattr abs callable chr divmod format hash issubclass iter next ord pow
-    print repr round _blank_object _digest _event_loop _in_any_order _is_async _math _note_unset _resume
-    _run_event_loop
+    print repr round _blank_object _digest _event_loop _in_any_order _is_async _is_async_generator _is_under
+    _math _note_unset _resume _run_event_loop
 };
 
 /// The other names that CPython has built in, besides those like `__file__`.
@@ -247,7 +247,7 @@ impl<'p> Interpreter<'p> {
                 return self.gap("hash() of a text differs between processes; use hashlib");
             }
             ("_event_loop", []) => self.event_loop(),
-            ("_is_async", [one]) => Value::Bool(coroutines::is_async(one)),
+            ("_is_async", [one]) => Value::Bool(coroutines::async_def_yields(one) == Some(false)),
             _ if name.starts_with('_') => return self.serve_module(name, arguments),
             _ => return self.apply_to_numbers(name, arguments),
         }))
@@ -307,6 +307,10 @@ impl<'p> Interpreter<'p> {
                 self.items_in_any_order(set).and_then(|items| self.list(items)).map(Some)
             }
             ("_in_any_order", [other]) => Ok(Some(other.clone())),
+            ("_is_async_generator", [one]) => {
+                Ok(Some(Value::Bool(coroutines::async_def_yields(one) == Some(true))))
+            }
+            ("_is_under", [Value::Str(module)]) => Ok(Some(Value::Bool(self.is_under(module)))),
             ("_run_event_loop", [main]) => self.run_event_loop(main).map(Some),
             // Gives a tuple with the next value, or an empty one.
             ("_resume", [Value::Generator(generator), error @ ..]) => {

@@ -3,7 +3,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use ruff_python_ast::{Decorator, Parameters, StmtFunctionDef};
+use ruff_python_ast::{Decorator, Parameters, Stmt, StmtFunctionDef};
 use ruff_text_size::{Ranged, TextRange};
 
 use crate::generators::Code;
@@ -138,14 +138,23 @@ impl<'p> Interpreter<'p> {
                 Err(stop) => Err(stop),
             },
             Body::Lambda(body) => self.eval(body, &env),
-            Body::Async(_) if names.yields => self.async_generator(function),
+            Body::Async(body) if names.yields => self.async_generator(function, body, env),
             Body::Async(body) => self.coroutine(body, function.offset, env),
         };
         self.reset(mark);
         result
     }
 
-    fn async_generator(&mut self, function: &Function<'p>) -> Run<'p> {
+    /// Makes a plain generator for `asynccontextmanager`, which hides it from the program. Any other call is a gap.
+    fn async_generator(
+        &mut self,
+        function: &Function<'p>,
+        body: &'p [Stmt],
+        env: Env<'p>,
+    ) -> Run<'p> {
+        if modules::name_of(self.file()) == "contextlib.asynccontextmanager" {
+            return self.generator(Code::Block(body), function.offset, env, vec![]);
+        }
         // If it is `pay`, no line of the program is under way.
         if self.at.is_empty() {
             self.at.push((function.env.file, TextRange::empty(function.offset.into())));

@@ -12,7 +12,7 @@ use crate::generators::{Code, Generator, State};
 use crate::names::Names;
 use crate::scopes::Env;
 use crate::value::{Body, Value};
-use crate::{Interpreter, Run, Stop, modules};
+use crate::{Interpreter, Run, Stop};
 
 impl<'p> Interpreter<'p> {
     /// Makes the result of calling an `async def`, whose arguments are in `env`.
@@ -73,9 +73,8 @@ impl<'p> Interpreter<'p> {
 
     /// Identifies the running event loop: by the coroutine of its `asyncio.run`, or as `True` if it is the worker's.
     pub(super) fn event_loop(&self) -> Value<'p> {
-        let is_in_run = self.at.iter().any(|(file, _)| modules::name_of(*file) == "asyncio");
         match self.held.iter().find(|held| is_running(held)) {
-            Some(main) if is_in_run => main.clone(),
+            Some(main) if self.is_under("asyncio") => main.clone(),
             _ => Value::Bool(true),
         }
     }
@@ -85,12 +84,12 @@ fn is_running(value: &Value) -> bool {
     matches!(value, Value::Coroutine(coroutine) if coroutine.state.get() == State::Running)
 }
 
-/// Tells whether a value is a function or a method that was defined with `async def`.
-pub(super) fn is_async(value: &Value) -> bool {
+/// Tells whether a function or a method that was defined with `async def` yields. Returns `None` for any other value.
+pub(super) fn async_def_yields(value: &Value) -> Option<bool> {
     let function = match value {
         Value::Function(function) => function,
         Value::Method(method) => &method.1,
-        _ => return false,
+        _ => return None,
     };
-    matches!(function.body, Body::Async(_)) && !Names::of(function).yields
+    matches!(function.body, Body::Async(_)).then(|| Names::of(function).yields)
 }

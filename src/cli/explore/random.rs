@@ -30,7 +30,7 @@ pub(super) fn run(
     let judged: Vec<&str> = question.laws.iter().map(|law| law.name).collect();
     let left_out = question.bounds.left_out_at_random(from.world().world().node_ids());
     let report = ExploreReport {
-        summary: say::random_headline(Lang::En, batch.done(), law),
+        summary: say::random_headline(Lang::En, batch.done(), &question.laws, law),
         notes: vec![
             say::random_bounds(Lang::En, &question.bounds, seed),
             format!("Judged: {}.", judged.join(", ")),

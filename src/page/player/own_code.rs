@@ -123,7 +123,18 @@ mod tests {
     fn a_program_that_cannot_pay_is_refused() {
         let typo = open(Lang::En, &CHARGES.replace("charge", "chrage")).err().unwrap();
         assert_eq!(typo.line, 4);
-        let idle = open(Lang::Zh, &CHARGES.replace("bank.charge(order)", "pass")).err().unwrap();
-        assert!(idle.line == 0 && idle.what.contains("确认过的付款不会丢失"), "{}", idle.what);
+        let idle =
+            open(Lang::Zh, &CHARGES.replace("bank.charge(order)", "return False")).err().unwrap();
+        let law = Law::EVERY_ORDER_IS_SETTLED.title.zh;
+        assert!(idle.line == 0 && idle.what.contains(law), "{}", idle.what);
+    }
+
+    #[test]
+    fn a_program_that_does_harm_without_a_fault_opens_and_shows_it() {
+        for rest in ["{}['id']", "bank.charge(order)\n    bank.refund(order)"] {
+            let run = open(Lang::En, &format!("{CHARGES}    {rest}\n"));
+            let harm = run.map_err(|trouble| trouble.what).unwrap().look().certain_harm();
+            assert_eq!(harm.map(|(law, _)| law), Some(Law::AN_ORDER_IS_CHARGED_ONCE));
+        }
     }
 }

@@ -4,7 +4,7 @@ Usage: compare.py PORT_OF_REDIS [PART_OF_A_TITLE]
 
 A snippet begins with a line `== title`. After the title, `2:timeout` or `2:reset` loses the reply to the second
 message. A line `? expression` prints the value or the exception; `?? expression` leaves out the exception's text.
-Under a title that ends with `gaps`, each line `! statement` must end in a gap.
+Under a title that ends with `gaps`, each line `! statement` must end in a gap. `CLOSED` is a port that refuses.
 """
 
 import difflib
@@ -19,7 +19,7 @@ from pathlib import Path
 
 import ours
 import real
-from world import World
+from world import CLOSED_PORT, World
 
 
 def snippets() -> Iterator[tuple[str, str]]:
@@ -37,6 +37,7 @@ def show(line: re.Match[str]) -> str:
 
 def transcript(run: Callable[[str, World], str], port: int, title: str, source: str) -> list[str]:
     faults = {int(number): fault for number, fault in re.findall(r"(\d+):(timeout|reset)", title)}
+    source = source.replace("CLOSED", str(CLOSED_PORT))
     world = World(port, source, faults)
     try:
         return run(source, world).splitlines() + world.log

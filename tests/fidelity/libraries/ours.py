@@ -47,6 +47,8 @@ def wait(items: list[list[Any]], world: World, connections: dict[int, Connection
         method, url, body, *headers = rest
         answer = world.http(method, url, body, list(zip(headers[::2], headers[1::2])), timeout)
         return [channel, answer] if isinstance(answer, str) else [channel, "http", *answer]
+    if world.refuses(rest[0].rpartition(":")[2]):
+        return [channel, "no-server"]
     if channel not in connections:
         connections[channel] = Connection(world.port)
     address, db = rest[:2]

@@ -129,8 +129,14 @@ class HttpSocket(Socket):
 
 def run(source: str, world: World) -> str:
     """Returns what the snippet prints."""
+    really_connect, really_connect_async = redis.Connection._connect, redis.asyncio.Connection._connect
 
-    async def connect(client: Any) -> None:
+    def connect(client: Any) -> Any:
+        return really_connect(client) if world.refuses(client.port) else RedisSocket(world, client)
+
+    async def connect_async(client: Any) -> None:
+        if world.refuses(client.port):
+            await really_connect_async(client)
         client._writer = RedisWriter(world, client)
         client._reader = client._writer.reader
 
@@ -139,8 +145,8 @@ def run(source: str, world: World) -> str:
             world.sleep(seconds)
 
     with (
-        mock.patch.object(redis.asyncio.Connection, "_connect", connect),
-        mock.patch.object(redis.Connection, "_connect", lambda client: RedisSocket(world, client)),
+        mock.patch.object(redis.asyncio.Connection, "_connect", connect_async),
+        mock.patch.object(redis.Connection, "_connect", connect),
         mock.patch.object(urllib3.connection.HTTPConnection, "_new_conn", lambda _: HttpSocket(world, None)),
         mock.patch.multiple(time, sleep=world.sleep, time=lambda: world.clock, monotonic=lambda: world.clock),
         mock.patch.multiple(random, random=lambda: 0.0, uniform=lambda least, _: float(least)),

@@ -7,6 +7,11 @@ from typing import Any, BinaryIO
 PAGES = {"/declined": (402, '{"status": "declined"}'), "/down": (502, "<h1>Bad Gateway</h1>")}
 UNINTERESTING_HEADERS = ("user-agent", "accept", "connection", "host", "content-length")
 
+# Bound, so that nobody else gets the port, and never listening, so that it refuses every connection.
+_closed = socket.socket()
+_closed.bind(("127.0.0.1", 0))
+CLOSED_PORT = _closed.getsockname()[1]
+
 
 def read_reply(stream: BinaryIO) -> tuple[bytes, Any]:
     """Reads one value of RESP 2 or 3. Returns its bytes, and the value as our interpreter expects it."""
@@ -54,6 +59,12 @@ class World:
     def sleep(self, seconds: float) -> None:
         self.log.append(f"sleep {float(seconds)}")
         self.clock += seconds
+
+    def refuses(self, port: int | str) -> bool:
+        """Tells whether a connection to this port is refused, and logs it if so."""
+        if int(port) == CLOSED_PORT:
+            self.log.append("refused")
+        return int(port) == CLOSED_PORT
 
     def send(self, message: str, timeout: float | None) -> str | None:
         """Logs a message, and returns the fault that takes its reply: "timeout", "reset" or None."""

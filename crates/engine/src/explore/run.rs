@@ -119,9 +119,16 @@ impl Found {
             for_good(law).is_none()
                 || law.is_broken(&score(small.play().timeline.world().world()), || true)
         };
+        // A worker that stops at a line that is not simulated must not take the place of a fault.
+        let is_as_certain = |small: &Script| {
+            let has_gap = |script: &Script| script.play().timeline.gap_precedes(law);
+            !from.world().laws().contains(&Law::EVERY_LINE_IS_SIMULATED)
+                || !has_gap(small)
+                || has_gap(&script)
+        };
         Ok(minimise_among(&script, law, admits)
             .map(|small| small.script)
-            .filter(is_as_bad)
+            .filter(|small| is_as_bad(small) && is_as_certain(small))
             .unwrap_or(script))
     }
 }

@@ -35,8 +35,11 @@ pub(super) fn broken_at(run: &Timeline, law: Law) -> Option<usize> {
     run.broken().into_iter().find(|(broken, _)| *broken == law).map(|(_, step)| step as usize)
 }
 
-/// Finds the first thing in a run that is not simulated.
-pub(super) fn not_simulated(run: &Timeline) -> Option<Doubt> {
+/// Finds the first thing in a run that is not simulated, unless the user's Python has `broken` a law before that.
+pub(super) fn not_simulated(run: &Timeline, broken: Option<Law>) -> Option<Doubt> {
+    if gap(run).is_some() && broken.is_some_and(|law| !run.gap_precedes(law)) {
+        return None;
+    }
     let refused = wallet::refusal(run.world().world());
     let refused =
         refused.map(|refusal| Doubt::Sql(Verdict::CannotTell(Gap::Refused(refusal.clone()))));

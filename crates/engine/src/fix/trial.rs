@@ -198,10 +198,13 @@ impl Trial {
             .program_in(Language::Python)
             .and_then(|program| cannot_begin(program));
         let unread = unread.map(Doubt::Python);
-        if let Some(doubt) = unread.or_else(|| laws::not_simulated(run)) {
+        let mut certain = case.laws.iter().filter(|law| !run.gap_precedes(**law));
+        let breach = certain.find_map(|law| Breach::in_run(run, *law));
+        let law = breach.as_ref().map(|breach| breach.law);
+        if let Some(doubt) = unread.or_else(|| laws::not_simulated(run, law)) {
             return Some(Conclusion::Undecided(doubt));
         }
-        if let Some(breach) = case.laws.iter().find_map(|law| Breach::in_run(run, *law)) {
+        if let Some(breach) = breach {
             return Some(Conclusion::Fails(breach));
         }
         if !run.is_quiet() {
@@ -277,7 +280,7 @@ impl Trial {
                 )?;
                 let mut never = question.laws.iter().filter(|law| !law.is_of_the_end);
                 let breach = never.find_map(|law| Breach::in_run(&run, *law))?;
-                laws::not_simulated(&run).map_or(Ok(breach), Err)
+                laws::not_simulated(&run, Some(breach.law)).map_or(Ok(breach), Err)
             }
         };
         self.ruling.note_workload(from.setup(), &self.shown);
@@ -382,7 +385,7 @@ impl Breach {
             .small_script_within(from, law, "", None)
             .map_err(|_| Doubt::Unfinished(Why::OutsideBounds))?;
         let run = script.play().timeline;
-        if let Some(doubt) = laws::not_simulated(&run) {
+        if let Some(doubt) = laws::not_simulated(&run, Some(law)) {
             return Err(doubt);
         }
         let step = laws::broken_at(&run, law).unwrap_or(run.len());

@@ -5,9 +5,9 @@ use faultline_kernel::text::fill;
 use faultline_protocols::ledger::Law;
 use faultline_protocols::program::settings::failure_status;
 
-use super::diagnosis::{Diagnosis, Flaw, InjectedFault, LockFate, diagnose};
+use super::diagnosis::{Diagnosis, Flaw, InjectedFault, LockFate, Retry, diagnose};
 use crate::Timeline;
-use crate::own_code::program::Raised;
+use crate::own_code::program::{Raised, gap};
 use crate::words::narrate::{list, spoken_names};
 use crate::words::{Lang, Text};
 
@@ -20,6 +20,19 @@ pub fn cannot_tell(lang: Lang, gap: &Raised) -> String {
     fill(words.say(lang), &[&gap.line.to_string(), &gap.error])
 }
 
+/// Says what a run's gap means for its verdict. Returns `None` if it has no gap.
+pub fn note_on_gap(lang: Lang, run: &Timeline) -> Option<String> {
+    let gap = gap(run)?;
+    if run.certain_harm().is_none() {
+        return Some(cannot_tell(lang, &gap));
+    }
+    let words = Text::new(
+        "The harm is done before line {}, and nothing after that line is judged: {}",
+        "损害在执行到第 {} 行之前已经发生，这一行之后不再判断：{}",
+    );
+    Some(fill(words.say(lang), &[&gap.line.to_string(), &gap.error]))
+}
+
 /// Describes the faults that break `law`, the program's flaw, and the cure. Returns an empty list if the run has no
 /// Python program or cannot be diagnosed.
 pub fn advice(lang: Lang, run: &Timeline, law: Law) -> Vec<String> {
@@ -30,10 +43,11 @@ pub fn advice(lang: Lang, run: &Timeline, law: Law) -> Vec<String> {
     );
     let (_, flaw, cure) = flaw(lang, &found);
     let cure = fill(Text::new("Cure: {}", "修复：{}").say(lang), &[cure.say(lang)]);
-    let what: Vec<String> = [unanswered(lang, run, &found), lock(lang, &found), Some(flaw)]
-        .into_iter()
-        .flatten()
-        .collect();
+    let what: Vec<String> =
+        [unanswered(lang, run, &found), retry(lang, &found), lock(lang, &found), Some(flaw)]
+            .into_iter()
+            .flatten()
+            .collect();
     vec![takes, what.join(Text::new(" ", "").say(lang)), cure]
 }
 
@@ -122,6 +136,9 @@ pub(super) fn describe_faults(lang: Lang, run: &Timeline, found: &Diagnosis) -> 
         Some(timer) if timer.starts_with("reset") => {
             Text::new("{}, seen as a connection reset", "{}，表现为连接被重置")
         }
+        Some(timer) if timer.starts_with("refused") => {
+            Text::new("{}, seen as refused connections", "{}，表现为连接被拒绝")
+        }
         Some(timer) if timer.starts_with("server-error") => {
             Text::new("{}, seen as an HTTP error", "{}，表现为 HTTP 错误")
         }
@@ -150,6 +167,8 @@ fn unanswered(lang: Lang, run: &Timeline, found: &Diagnosis) -> Option<String> {
     let (line, timer) = found.unanswered.as_ref()?;
     let words = if timer.starts_with("reset") {
         Text::new("The connection of line {0} is reset.", "第 {0} 行的连接被重置。")
+    } else if timer.starts_with("refused") {
+        Text::new("Redis refuses the connection of line {0}.", "Redis 拒绝了第 {0} 行的连接。")
     } else if timer.starts_with("server-error") {
         Text::new(
             "Line {0} gets the HTTP error {1}, which says nothing about the charge.",
@@ -163,6 +182,28 @@ fn unanswered(lang: Lang, run: &Timeline, found: &Diagnosis) -> Option<String> {
     };
     let status = failure_status(&run.setup().settings).unwrap_or_default();
     Some(fill(words.say(lang), &[line.to_string(), status.to_string()]))
+}
+
+fn retry(lang: Lang, found: &Diagnosis) -> Option<String> {
+    let (words, line, error) = match found.retry.as_ref()? {
+        Retry::Raised(Raised { line, error }) => (
+            Text::new(
+                "After the charge, line {0} raises “{1}”, so the gateway asks again.",
+                "扣款之后，第 {0} 行抛出“{1}”，于是网关再次请求。",
+            ),
+            line,
+            &**error,
+        ),
+        Retry::NotPaid(line) => (
+            Text::new(
+                "After line {0}, pay(order) returns False, though the bank has charged, so the gateway asks again.",
+                "银行已经扣款，pay(order) 却在第 {0} 行之后返回 False，于是网关再次请求。",
+            ),
+            line,
+            "",
+        ),
+    };
+    Some(fill(words.say(lang), &[&line.to_string(), error]))
 }
 
 fn lock(lang: Lang, found: &Diagnosis) -> Option<String> {

@@ -13,7 +13,7 @@ use super::doubt::SuspectedFlaw;
 use super::{Judge, other_settings};
 use crate::explore::{Bounds, Fault, Finding, Outcome, Purpose, SearchPlan};
 use crate::own_code::program::Raised;
-use crate::words::explore::{kind, quoted, sep};
+use crate::words::explore::{kind, sep};
 use crate::words::survey::{self as say, LawRow, Standing};
 use crate::words::{Lang, Text};
 
@@ -23,8 +23,8 @@ const MOST_LISTED: usize = 8;
 const SEMICOLON: Text = Text::new("; ", "；");
 
 const NO_PROOF: Text = Text::new(
-    "This is no proof. Not tried: more faults, {}connections refused at once, many orders, rare numbers or dates.",
-    "这不是证明。未尝试：更多故障、{}连接立即被拒绝、大量订单、少见的数字或日期。",
+    "This is no proof. Not tried: more faults, {}long outages of Redis, many orders, rare numbers or dates.",
+    "这不是证明。未尝试：更多故障、{}Redis 长时间中断、大量订单、少见的数字或日期。",
 );
 
 /// The note that the bank takes any positive amount for the whole price.
@@ -50,6 +50,19 @@ impl Judge {
             None => say::unbroken(lang, &self.survey, nothing_found),
         };
         say::with_cut_off(lang, &self.survey, verdict)
+    }
+
+    /// Names what a program that passes was judged by, in a title.
+    pub fn title_of_pass(&self, lang: Lang) -> String {
+        let asked = &self.survey.question.laws;
+        let title = if !asked.contains(&Law::AN_ORDER_IS_CHARGED_ONCE) {
+            return say::no_breach_of(lang, asked);
+        } else if asked.contains(&Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES) {
+            Text::new("No double charge or false “paid” found", "没有发现重复扣款或误报“已付款”")
+        } else {
+            Text::new("No double charge found", "没有发现重复扣款")
+        };
+        title.say(lang).to_owned()
     }
 
     /// Gives the [`headline`](Judge::headline) in two parts: the answer, and what limits have cut off, if anything.
@@ -203,10 +216,8 @@ fn listed(
 fn nothing_found(lang: Lang, survey: &SearchPlan, bounds: &Bounds) -> String {
     let (asked, under) = (&survey.question.laws, say::under(lang, survey, bounds));
     if !asked.contains(&Law::AN_ORDER_IS_CHARGED_ONCE) {
-        let titles: Vec<String> =
-            asked.iter().map(|law| quoted(lang, law.title.say(lang))).collect();
-        let words = Text::new("No breach of {0} found {1}", "{1}没有发现违反{0}的情况");
-        return fill(words.say(lang), &[titles.join(sep(lang)), under]);
+        let words = Text::new("{0} {1}", "{1}{0}");
+        return fill(words.say(lang), &[say::no_breach_of(lang, asked), under]);
     }
     let words = if asked.contains(&Law::AN_ACKNOWLEDGED_PAYMENT_SURVIVES) {
         Text::new(

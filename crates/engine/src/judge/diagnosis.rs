@@ -8,7 +8,7 @@ use faultline_protocols::lock::event::{
 };
 
 use crate::Timeline;
-use crate::own_code::program::{Raised, last_exception, line_of};
+use crate::own_code::program::{Raised, denial, exception, last_exception, line_of};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Diagnosis {
@@ -17,7 +17,17 @@ pub(super) struct Diagnosis {
     pub lock: LockFate,
     /// The first call that ended without an answer: its line, and the name of its timer.
     pub unanswered: Option<(u32, String)>,
+    /// What made the gateway ask for a second charge, if no fault did.
+    pub retry: Option<Retry>,
     pub flaw: Flaw,
+}
+
+/// A way in which `pay` fails after the bank has charged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Retry {
+    Raised(Raised),
+    /// `pay` returned `False` after this line.
+    NotPaid(u32),
 }
 
 /// A fault in a run.
@@ -99,7 +109,10 @@ pub(super) fn diagnose(run: &Timeline, law: Law) -> Option<Diagnosis> {
     } else {
         return None;
     };
-    Some(Diagnosis { faults: past.faults(), lock, unanswered: past.unanswered(), flaw })
+    let faults = past.faults();
+    let retry =
+        if faults.is_empty() && law == Law::AN_ORDER_IS_CHARGED_ONCE { past.retry() } else { None };
+    Some(Diagnosis { faults, lock, unanswered: past.unanswered(), retry, flaw })
 }
 
 /// A run up to the step that breaks the law.
@@ -172,8 +185,15 @@ impl RunToBreach<'_> {
         (1..=self.end).find_map(|step| {
             let name = self.run.record(step)?.fired.as_ref()?.name.clone();
             let is_failure =
-                ["timeout", "reset", "server-error"].iter().any(|it| name.contains(it));
+                ["timeout", "reset", "refused", "server-error"].iter().any(|it| name.contains(it));
             if is_failure { Some((line_of(self.run, step)?, name)) } else { None }
+        })
+    }
+
+    fn retry(&self) -> Option<Retry> {
+        (self.steps(CHARGES.name).next()?..self.end).find_map(|step| {
+            let not_paid = || Some(Retry::NotPaid(denial(self.run, step)?.line));
+            exception(self.run, step).map(Retry::Raised).or_else(not_paid)
         })
     }
 

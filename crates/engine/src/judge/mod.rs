@@ -2,7 +2,7 @@
 //!
 //! A program that passes is searched again under other settings (see `other_settings`). A program that fails is
 //! searched under each kind of fault alone, so that the answer can say which faults break it. A run does not count as a
-//! breach if it depends on an `exaggeration`, or reaches a gap (an operation that is not simulated).
+//! breach if it depends on an `exaggeration`, or first reaches a gap (an operation that is not simulated).
 //!
 //! The answer is a test result, not a proof. A program's source cannot show what else may matter, so a pass names what
 //! was not tried. No rule here is specific to one program.
@@ -31,12 +31,12 @@ use crate::explore::{
     Answer, Bounds, Faults, Finding, Found, Outcome, PlannedSearch, Purpose, Question, SearchPlan,
     Way, at_the_start,
 };
-use crate::own_code::program::{Raised, gap, with_clock_for};
+use crate::own_code::program::{Raised, gap_before, with_clock_for};
 use crate::{Script, Timeline};
 use doubt::SuspectedFlaw;
 
 pub use advice::WorkerFlaw;
-pub use advice::{advice, cannot_tell};
+pub use advice::{advice, cannot_tell, note_on_gap};
 pub use answer::AMOUNTS;
 pub use doubt::{SHORT_KEY, short_key};
 
@@ -58,7 +58,8 @@ struct FailingRun {
     finding: usize,
     script: Script,
     run: Timeline,
-    /// The first thing in the run that is not simulated.
+    law: Law,
+    /// The first thing in the run that is not simulated, if it comes before the breach.
     gap: Option<Raised>,
     /// The reason why the run may not happen to the real program.
     doubt: Option<SuspectedFlaw>,
@@ -103,7 +104,7 @@ impl Judge {
         if let Some(case) = self.cases.iter_mut().find(|case| Some(case.finding) == shown)
             && let Some(run) = play(&case.script)
         {
-            (case.gap, case.run) = (gap(&run), run);
+            (case.gap, case.run) = (gap_before(&run, case.law), run);
         }
     }
 
@@ -128,7 +129,7 @@ impl Judge {
             && self.answer().is_some_and(|answer| answer.outcome == Outcome::Holds)
     }
 
-    /// Returns the gap that prevents a verdict. Returns `None` if a run without a gap breaks a law, as that is a
+    /// Returns the gap that prevents a verdict. Returns `None` if a run breaks a law before any gap, as that is a
     /// verdict.
     pub fn gap(&self) -> Option<(&Finding, &Raised)> {
         if self.has_breach() { None } else { self.first_gap() }
@@ -193,9 +194,10 @@ impl Judge {
     /// Plays the run that a search has found, to see whether the real program could do that.
     fn judge(&self, finding: &Finding) -> Option<FailingRun> {
         let (found, PlannedSearch { from, purpose, .. }) = (finding.found()?, &finding.part);
-        let script = found.small_script_within(from, found.laws[0], "", finding.deadline).ok()?;
+        let law = found.laws[0];
+        let script = found.small_script_within(from, law, "", finding.deadline).ok()?;
         let run = script.play().timeline;
-        let (gap, mut doubt) = (gap(&run), None);
+        let (gap, mut doubt) = (gap_before(&run, law), None);
         if found.laws == [Law::EVERY_ORDER_IS_SETTLED]
             && (finding.decides() || *purpose == Purpose::Rest)
         {
@@ -206,9 +208,9 @@ impl Judge {
             && gap.is_none()
             && self.program().is_some_and(|program| program.coverage().repeats_draws)
         {
-            doubt = exaggeration::doubt_draws(&script, found.laws[0]);
+            doubt = exaggeration::doubt_draws(&script, law);
         }
-        Some(FailingRun { finding: self.survey.findings.len(), script, run, gap, doubt })
+        Some(FailingRun { finding: self.survey.findings.len(), script, run, law, gap, doubt })
     }
 
     /// Restarts the searches with a clock if the program tried to read the time of day in runs that had none.

@@ -16,7 +16,7 @@ use faultline_protocols::program::Coverage;
 use faultline_protocols::program::settings::{
     CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
 };
-use faultline_protocols::settings::Setting;
+use faultline_protocols::settings::{SHORTEST_SLEEP, Setting};
 use faultline_protocols::simulation::Health;
 
 use crate::catalog::Setup;
@@ -37,6 +37,7 @@ const STATUSES: [RangeInclusive<u16>; 8] =
     [400..=418, 421..=426, 428..=428, 431..=431, 451..=451, 499..=508, 510..=511, 520..=524];
 
 const FIRST_MINUTE: &str = "at 0s crash {} 60s\nplay until 61s";
+const HALF_A_MINUTE: &str = "30s\nplay until 35s";
 const TWO_ORDERS_DONE: &str = "at 0s submit order 43\nplay until 60s";
 const UNTIL_BACK: &str = "play until 70s";
 const TWO_HOURS: &str = "at 0s crash {} 7200s\nplay until 7201s";
@@ -84,6 +85,7 @@ pub(super) fn searches(
     planner.time();
     planner.outages();
     planner.refusals();
+    planner.refused_connections();
     planner.all
 }
 
@@ -246,10 +248,25 @@ impl OtherSettings<'_> {
         self.outage(Role::Server, FIRST_MINUTE, &[(NO_ANSWER.name, "reset")], None);
         for nth in 2..=RESTARTS_UNTIL {
             // redis-py's built-in retries outlast the short outage.
-            for time in ["1s\nplay until 5s", "30s\nplay until 35s"] {
-                let restart = format!("when worker-a calls-redis #{nth} crash {{}} {time}");
-                self.outage(Role::Server, &restart, &[(NO_ANSWER.name, "reset")], None);
+            for time in ["1s\nplay until 5s", HALF_A_MINUTE] {
+                self.outage(Role::Server, &restart(nth, time), &[(NO_ANSWER.name, "reset")], None);
             }
+        }
+    }
+
+    /// Plans searches in which a stopped Redis refuses each try at once, so that a program runs out of tries as soon
+    /// as it would in reality. Stretched sleeps would let its retries outlast the outage.
+    fn refused_connections(&mut self) {
+        if !self.coverage.uses_redis {
+            return;
+        }
+        let mut settings = vec![(NO_ANSWER.name, "refused")];
+        if !self.chosen.has(self.from.setup(), SHORTEST_SLEEP.name) {
+            settings.push((SHORTEST_SLEEP.name, "10ms"));
+        }
+        self.outage(Role::Server, FIRST_MINUTE, &settings, None);
+        for nth in 2..=RESTARTS_UNTIL {
+            self.outage(Role::Server, &restart(nth, HALF_A_MINUTE), &settings, None);
         }
     }
 
@@ -279,6 +296,11 @@ impl OtherSettings<'_> {
             self.outage(Role::Bank, TWO_HOURS, &settings, PAID_IF_SAID);
         }
     }
+}
+
+/// Writes the rule that crashes a server at worker-a's `nth` call to Redis. `time` is the rest of the script.
+fn restart(nth: u8, time: &str) -> String {
+    format!("when worker-a calls-redis #{nth} crash {{}} {time}")
 }
 
 pub(super) fn faultless(bounds: &Bounds) -> Bounds {

@@ -32,15 +32,13 @@ pub fn script_of(program: &str) -> String {
 /// payment. Banks differ in that answer, and each program is written for one bank.
 pub fn script_that_fits(setup: &Setup) -> Option<String> {
     let program = setup.settings.program_in(Language::Python)?;
-    let gap = fails_undisturbed(setup)?.raised;
+    let flaw = |setup: &Setup| flaw_in(&undisturbed(setup)?);
+    let gap = flaw(setup)?.raised;
     let mut fitting =
         gap.and_then(|gap| with_clock_for(&gap, setup)).unwrap_or_else(|| setup.clone());
     let mut other_bank = fitting.clone();
     other_bank.settings.set(UNPAID.name, "200").ok()?;
-    if program.may_use_http()
-        && fails_undisturbed(&fitting).is_some()
-        && fails_undisturbed(&other_bank).is_none()
-    {
+    if program.may_use_http() && flaw(&fitting).is_some() && flaw(&other_bank).is_none() {
         fitting = other_bank;
     }
     (fitting != *setup).then(|| script_with(program.text(), &fitting.settings.changed()))
@@ -122,8 +120,18 @@ pub fn fails_undisturbed(setup: &Setup) -> Option<Failure> {
     failure_in(&undisturbed(setup)?)
 }
 
-/// Judges a finished run of one order without faults, and returns its failure, if any.
+/// Judges a finished run of one order without faults, and returns the failure that makes a search pointless, if any.
+/// Harm is no such failure: the search reports it as a verdict.
 pub fn failure_in(run: &Timeline) -> Option<Failure> {
+    // A bank that misreads the order's number makes a right “paid” look false.
+    let is_verdict =
+        |(law, _): (Law, u32)| law == Law::AN_ORDER_IS_CHARGED_ONCE || other_order(run).is_none();
+    if run.certain_harm().is_some_and(is_verdict) { None } else { flaw_in(run) }
+}
+
+/// Finds the sign that a program does not fit the simulated world, in a finished run without faults. A double charge
+/// alone is none.
+fn flaw_in(run: &Timeline) -> Option<Failure> {
     if let Some(gap) = gap(run) {
         return Some(Failure { law: Law::EVERY_LINE_IS_SIMULATED, raised: Some(gap) });
     }
@@ -137,10 +145,9 @@ pub fn failure_in(run: &Timeline) -> Option<Failure> {
     if run.setup().entry.knobs.run_transfers() {
         return raised.is_some().then_some(Failure { law: broken.law, raised });
     }
-    // A double charge without a fault is not reported here: the search reports it as a verdict.
-    let is_verdict = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
+    let only_charges_twice = raised.is_none() && broken.law == Law::AN_ORDER_IS_CHARGED_ONCE;
     let raised = raised.or_else(|| other_order(run)).or_else(|| too_late(run));
-    (!is_verdict).then_some(Failure { law: broken.law, raised })
+    (!only_charges_twice).then_some(Failure { law: broken.law, raised })
 }
 
 fn first_step_that(run: &Timeline, verb: &str) -> Option<usize> {
@@ -154,7 +161,7 @@ pub fn line_of(run: &Timeline, step: usize) -> Option<u32> {
 }
 
 /// Returns an error if the program reports “not paid” in `step`. Call it only for steps after the charge.
-fn denial(run: &Timeline, step: usize) -> Option<Raised> {
+pub(crate) fn denial(run: &Timeline, step: usize) -> Option<Raised> {
     let record = run.record(step)?;
     record.sent.iter().find(|sent| sent.text == NOT_PAID)?;
     let line = line_of(run, step)?;
@@ -224,6 +231,16 @@ pub fn gap(run: &Timeline) -> Option<Raised> {
         run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED)? as usize,
         "cannot-tell",
     )
+}
+
+/// Returns the [`gap`] that keeps a run from showing anything about `law`.
+pub fn gap_before(run: &Timeline, law: Law) -> Option<Raised> {
+    if run.gap_precedes(law) { gap(run) } else { None }
+}
+
+/// Returns the [`gap`] that leaves a run without a verdict, because no harm came before it.
+pub fn gap_before_harm(run: &Timeline) -> Option<Raised> {
+    if run.certain_harm().is_none() { gap(run) } else { None }
 }
 
 /// Parses the error that `step` sends to the gateway, such as `500 line 12: KeyError: 'token'`. Returns `None` unless

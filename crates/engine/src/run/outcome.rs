@@ -58,6 +58,24 @@ impl Timeline {
         judge(self).into_iter().filter_map(|report| Some((report.law, report.broken_at?))).collect()
     }
 
+    /// Tells whether the user's Python meets a line that is not simulated before the run has broken `law` for good.
+    /// The run then says nothing about that law.
+    pub fn gap_precedes(&self, law: Law) -> bool {
+        let index = self.index();
+        index.broken_at(Law::EVERY_LINE_IS_SIMULATED).is_some_and(|gap| {
+            law == Law::EVERY_LINE_IS_SIMULATED
+                || law.is_of_the_end
+                || index.broken_at(law).is_none_or(|step| step > gap)
+        })
+    }
+
+    /// Finds the first law that is broken for good, unless [a gap precedes](Timeline::gap_precedes) that, and the step
+    /// that broke it. Such harm is a verdict, whatever the program does afterwards.
+    pub fn certain_harm(&self) -> Option<(Law, u32)> {
+        let mut breaks = self.index().breaks().iter().copied();
+        breaks.find(|&(law, _)| !law.is_of_the_end && !is_precursor(law) && !self.gap_precedes(law))
+    }
+
     /// Chooses the broken law that the verdict is about, with the step that broke it. Every explanation leads with it.
     pub fn headline_law(&self) -> Option<(Law, u32)> {
         let breaks = self.broken();

@@ -34,6 +34,7 @@ const MOST_PAR: u8 = 3;
 const OPTIONS: Text = Text::new("More faults, or a proof…", "更多故障或证明…");
 const HOLDS: Text = Text::new("It holds", "成立");
 const BREAKS: Text = Text::new("It breaks", "发现反例");
+const CANNOT_TELL: Text = Text::new("Cannot tell", "无法判断");
 const OPENED: Text = Text::new(
     "The run opens at the step that breaks the law.",
     "这次运行打开后，停在违反不变量的那一步。",
@@ -191,18 +192,27 @@ impl Search {
         if state.spent_ms > LONG_MS { sheet.saying(Tone::Quiet, patience.say(lang)) } else { sheet }
     }
 
-    fn title(&self) -> (Text, Tone) {
+    fn title(&self, lang: Lang) -> (String, Tone) {
+        let survey = &self.judge.survey;
+        if self.judge.passes_program()
+            && survey.breaches().next().is_none()
+            && survey.loss().is_none()
+        {
+            return (self.judge.title_of_pass(lang), Tone::Good);
+        }
+        let (verdict, tone) = self.verdict();
+        (verdict.say(lang).to_owned(), tone)
+    }
+
+    fn verdict(&self) -> (Text, Tone) {
         if self.judge.cannot_tell() {
-            return (Text::new("Cannot tell", "无法判断"), Tone::Open);
+            return (CANNOT_TELL, Tone::Open);
         }
         if self.judge.survey.breaches().next().is_some() {
             return (BREAKS, Tone::Bad);
         }
         if self.judge.survey.loss().is_some() {
             return (Text::new("An outage can lose money", "宕机可能造成资损"), Tone::Bad);
-        }
-        if self.judge.passes_program() {
-            return (Text::new("Nothing found", "没有发现问题"), Tone::Good);
         }
         match self.judge.answer().map(|answer| answer.outcome) {
             Some(Outcome::Holds) if say::unshown_mistake(&self.judge.survey).is_none() => {
@@ -318,10 +328,10 @@ impl Job for Search {
         if let Some(sheet) = self.untested(lang) {
             return sheet;
         }
-        let (title, tone) = self.title();
+        let (title, tone) = self.title(lang);
         let [headline, limits] =
             self.judge.answer_and_limits(lang, self.judge.survey.worst_breach());
-        let mut sheet = Sheet::new(title.say(lang)).saying(tone, headline);
+        let mut sheet = Sheet::new(title).saying(tone, headline);
         if !limits.is_empty() {
             sheet = sheet.saying(Tone::Plain, limits);
         }

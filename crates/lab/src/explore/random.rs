@@ -6,7 +6,8 @@ use faultline_engine::words::{Lang, Text, survey as say};
 use faultline_protocols::ledger::Law;
 
 use super::{
-    BREAKS, FoundRun, OPENED, OPTIONS, PAUSE, PAUSED, SEARCHING, STOP, question, why_button,
+    BREAKS, CANNOT_TELL, FoundRun, OPENED, OPTIONS, PAUSE, PAUSED, SEARCHING, STOP, question,
+    why_button,
 };
 use crate::runner::{Job, Working};
 use crate::sheet::{Block, Button, Sheet, StepRef, Tone};
@@ -22,6 +23,7 @@ pub(super) fn button(lang: Lang) -> Button {
 pub(crate) struct Random {
     from: Timeline,
     bounds: Bounds,
+    laws: Vec<Law>,
     seed: u32,
     batch: RandomRuns,
     has_ended: bool,
@@ -37,7 +39,7 @@ impl Random {
         let mut question = question(bounds.clone(), run.world().laws());
         question.laws.retain(|law| !law.is_of_the_end);
         let batch = RandomRuns::new(&from, &question, RUNS, seed.into());
-        Random { from, bounds, seed, batch, has_ended: false, found: None }
+        Random { from, bounds, laws: question.laws, seed, batch, has_ended: false, found: None }
     }
 }
 
@@ -63,13 +65,18 @@ impl Job for Random {
     fn sheet(&self, lang: Lang, state: &Working) -> Sheet {
         let button = |label, command| super::button(lang, label, command);
         let law = self.found.as_ref().map(|(law, _)| *law);
-        let headline = say::random_headline(lang, self.batch.done(), law);
+        let headline = say::random_headline(lang, self.batch.done(), &self.laws, law);
         let more = button(
             Text::new("More random runs", "再来一批随机运行"),
             Command::Random(self.seed + 1),
         );
         let options = button(OPTIONS, Command::Form(Goal::Break));
         let (sheet, buttons) = match &self.found {
+            Some((law, shown)) if *law == Law::EVERY_LINE_IS_SIMULATED => {
+                let sheet =
+                    Sheet { runs: vec![shown.script.clone()], ..Sheet::new(CANNOT_TELL.say(lang)) };
+                (sheet.saying(Tone::Open, headline), vec![more, options])
+            }
             Some((law, shown)) => {
                 let small =
                     Text::new("Unneeded faults were removed.", "与违反无关的故障已经去掉。");
@@ -81,7 +88,9 @@ impl Job for Random {
                 (sheet, vec![why_button(lang, *law, 1), more, options])
             }
             None if self.has_ended => {
-                let sheet = Sheet::new(Text::new("Nothing found", "没有发现问题").say(lang));
+                let title =
+                    Text::new("No random run broke a safety law", "随机运行没有违反安全性不变量");
+                let sheet = Sheet::new(title.say(lang));
                 let mistakes = say::known_mistakes(lang, self.from.setup()).into_iter();
                 let sheet = mistakes.fold(sheet.saying(Tone::Open, headline), |sheet, it| {
                     sheet.saying(Tone::Plain, it)

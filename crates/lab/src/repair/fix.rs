@@ -11,7 +11,7 @@ use faultline_engine::explain::why::why;
 use faultline_engine::fix::{Grade, Ruling, Trial, one_by_one, paid, same_run};
 use faultline_engine::judge::{AMOUNTS, SHORT_KEY, short_key};
 use faultline_engine::own_code::program::{
-    Raised, cannot_begin_in, exception, gap, with_clock_for,
+    Raised, cannot_begin_in, exception, gap_before_harm, with_clock_for,
 };
 use faultline_engine::script::FixableScript;
 use faultline_engine::words::text::fill;
@@ -193,7 +193,7 @@ impl FixChecks {
             return self.end_with_error(Grade::Broken, &error);
         }
         let run = one_by_one(setup);
-        if let Some(gap) = gap(&run) {
+        if let Some(gap) = gap_before_harm(&run) {
             return match with_clock_for(&gap, setup) {
                 Some(timed) => self.check_orders(&timed),
                 None => self.end_with_error(Grade::Undecided, &gap),
@@ -216,7 +216,9 @@ impl FixChecks {
         let answers = run.world().books().payments.into_iter().map(|payment| payment.settlement);
         let answer =
             |is_due: &bool| if *is_due { Settlement::Acknowledged } else { Settlement::Declined };
-        if let Some(&(law, step)) = run.broken().iter().find(|(law, _)| !law.costs_only_time()) {
+        if let Some(&(law, step)) =
+            run.broken().iter().find(|(law, _)| !law.costs_only_time() && !run.gap_precedes(*law))
+        {
             let mut run = run.clone();
             run.seek(step as usize);
             self.show_breach(&Script::of(&run, ""), law);

@@ -66,6 +66,12 @@ fn what_is_not_simulated_is_not_decided() {
 }
 
 #[test]
+fn harm_before_a_line_that_is_not_simulated_fails() {
+    let twice = "bank.charge(order); bank.charge(order); client.geoadd('places', (1, 2, 'here'))";
+    assert_says(&python(twice), &["Fails"]);
+}
+
+#[test]
 fn sql_is_judged_by_the_lessons_test() {
     assert_says(&sql("BEGIN;", "BEGIN;"), &["Fails"]);
     assert_says(&sql("WHERE id = 1;", "WHERE id = 1 FOR UPDATE;"), &["Goal met"]);

@@ -109,6 +109,8 @@ pub(crate) enum Api {
 pub(crate) enum Event<'e> {
     Timeout,
     Reset,
+    /// Redis refuses the connection.
+    NoServer,
     Redis(&'e [redis::Reply]),
     Http(u16, String),
     Bank(Data),
@@ -121,6 +123,7 @@ impl Event<'_> {
         let (kind, details) = match self {
             Event::Timeout => ("timeout", vec![]),
             Event::Reset => ("reset", vec![]),
+            Event::NoServer => ("no-server", vec![]),
             Event::Redis(replies) => ("redis", replies.iter().map(data).collect()),
             Event::Http(status, body) => ("http", vec![Data::Int(status.into()), Data::Str(body)]),
             Event::Bank(value) => ("bank", vec![value]),

@@ -20,6 +20,7 @@ pub struct Coverage {
     /// The first uncaught exception of each class on each line, with its message.
     pub errors: Vec<(u32, String)>,
     pub uses_http: bool,
+    pub uses_redis: bool,
     pub uses_random: bool,
     pub uses_clock: bool,
     /// Whether a worker's random values have started to repeat.
@@ -88,6 +89,8 @@ impl Coverage {
         }
         let is_http = |start: &Start| matches!(start, Start::Bank(it) if it.api != Api::Module);
         self.uses_http |= next.place.starts.iter().any(|(_, start)| is_http(start));
+        self.uses_redis |=
+            next.place.starts.iter().any(|(_, start)| matches!(start, Start::Redis { .. }));
         self.uses_random |= next.place.need == Need::Random;
         self.uses_clock |= matches!(next.place.need, Need::Now | Need::Monotonic);
     }

@@ -75,6 +75,14 @@ pub const NO_ANSWER: Switch = Switch {
         status("503", Text::new("Error 503", "503 错误")),
         status("504", Text::new("Error 504", "504 错误")),
         status("429", Text::new("Error 429", "429 错误")),
+        choice(
+            "refused",
+            Text::new("Redis refuses the connection", "Redis 拒绝连接"),
+            Text::new(
+                "Each try fails at once, as at a Redis that has stopped. Requests to the bank time out.",
+                "每次尝试都立即失败，就像 Redis 已经停止。发给银行的请求仍是超时。",
+            ),
+        ),
     ],
 };
 

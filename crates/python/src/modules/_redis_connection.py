@@ -68,7 +68,7 @@ class ConnectionPool:
             raise TimeoutError("Timeout reading from " + self._address)
         if event[1] == "reset":
             raise ConnectionError(f"Error while reading from {self._address} : (104, 'Connection reset by peer')")
-        return [self._decode(reply) for reply in event[2:]]
+        return self._decode(event[2:] or self._no_server())
 
     def _decode(self, reply: Any) -> Any:
         if isinstance(reply, bytes):

@@ -34,7 +34,7 @@ const TEXTS: &[(&str, &str)] = texts! {
     "banks" "abc" "contextlib.ExitStack" "enum" "asyncio" "asyncio.iscoroutine" "asyncio.iscoroutinefunction" "inspect"
     "logging.Formatter" "logging.Logger.addHandler" "logging.NullHandler" "logging.StreamHandler" "redis.asyncio"
     "redis.asyncio.client" "redis.asyncio.connection" "redis.asyncio.lock" "redis.asyncio.retry" "threading.local"
-    "typing.NewType"
+    "typing.NewType" "_redis_connection.ConnectionPool._no_server" "contextlib.asynccontextmanager"
 };
 
 /// Only for annotations, which are not looked at.
@@ -72,6 +72,11 @@ impl<'p> Interpreter<'p> {
     pub(super) fn load_builtins(&mut self) -> Run<'p, ()> {
         let builtins = Rc::clone(&self.builtins);
         self.block(MODULES[0].body(), &builtins)
+    }
+
+    /// Tells whether a function of this module is under way.
+    pub(super) fn is_under(&self, module: &str) -> bool {
+        self.at.iter().any(|(file, _)| name_of(*file) == module)
     }
 
     /// Makes the variables of a module that has not run yet.

@@ -1,4 +1,4 @@
-# Exit 2: the charge lacks its `await`, so the program never charges.
+# Exit 1: the charge lacks its `await`, so the program reports “paid” without a charge.
 import bank
 
 

@@ -37,10 +37,9 @@ impl SpotOutcome {
 
     /// Returns the worst harm of a finished run with its law, or `None` if the run is unharmed.
     pub fn harm_of(run: &Timeline) -> Option<(SpotOutcome, Option<Law>)> {
-        let law =
-            run.broken().into_iter().map(|(law, _)| law).min_by_key(|law| law.costs_only_time());
+        let law = certainly_broken(run).min_by_key(|law| law.costs_only_time());
         let is_stuck = run.is_stuck() || is_given_up(run);
-        let is_harmed = (law.is_some() || is_stuck) && !is_beyond_the_model(run);
+        let is_harmed = (law.is_some() || is_stuck) && !is_beyond_the_model(run, law);
         is_harmed.then(|| (law.map_or(SpotOutcome::Stuck, SpotOutcome::of_breach), law))
     }
 
@@ -54,11 +53,11 @@ impl Baseline {
     /// the baseline.
     pub fn judge(&self, fault: SpotFault, struck: &Timeline) -> (SpotOutcome, Option<Law>) {
         let known = self.run.broken();
-        let broken = struck.broken().into_iter().map(|(law, _)| law);
-        let added = broken.filter(|law| known.iter().all(|(other, _)| other != law));
+        let added =
+            certainly_broken(struck).filter(|law| known.iter().all(|(other, _)| other != law));
         let law = added.min_by_key(|law| law.costs_only_time());
         let outcome = match law {
-            _ if is_beyond_the_model(struck) => return (SpotOutcome::NotJudged, None),
+            _ if is_beyond_the_model(struck, law) => return (SpotOutcome::NotJudged, None),
             // A customer who has paid only waits, as long as a restart would still help.
             Some(law)
                 if fault == SpotFault::CrashForGood
@@ -117,7 +116,12 @@ fn is_given_up(run: &Timeline) -> bool {
         && run.is_quiet()
 }
 
-fn is_beyond_the_model(run: &Timeline) -> bool {
-    run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED).is_some()
+fn certainly_broken(run: &Timeline) -> impl Iterator<Item = Law> {
+    run.broken().into_iter().map(|(law, _)| law).filter(|law| !run.gap_precedes(*law))
+}
+
+/// Returns whether code that is not simulated leaves a run without a verdict. `law` is one that it certainly breaks.
+fn is_beyond_the_model(run: &Timeline, law: Option<Law>) -> bool {
+    law.is_none() && run.index().broken_at(Law::EVERY_LINE_IS_SIMULATED).is_some()
         || wallet::refusal(run.world().world()).is_some()
 }

@@ -75,16 +75,20 @@ impl TransferAnswer {
     /// Judges a script with an outage in the first transfer. Returns `None` if nothing goes wrong.
     pub(super) fn of_outage(mut script: Script) -> Option<TransferAnswer> {
         let run = script.play().timeline;
-        let &(law, _) = run.broken().first()?;
-        let law = gap(&run).map_or(law, |_| Law::EVERY_LINE_IS_SIMULATED);
+        let broken = run.broken();
+        let certain = broken.iter().map(|(law, _)| *law).find(|law| !run.gap_precedes(*law));
+        let law = certain.or_else(|| gap(&run).map(|_| Law::EVERY_LINE_IS_SIMULATED))?;
         script.title = format!("Found by a long outage: {} broken", law.name).as_str().into();
         script.expectations = vec![Lined { line: 0, what: Expectation::Law(law, Verdict::Broken) }];
         Some(TransferAnswer::of_breach(script.with_line_numbers(), law))
     }
 
     pub(super) fn of_series(failure: SeriesFailure) -> TransferAnswer {
+        let books_twice = failure.bookings.iter().any(|count| *count > 1);
         match failure.cause {
-            Some(SeriesCause::Gap { line, what }) => Conclusion::Gap(Raised { line, error: what }),
+            Some(SeriesCause::Gap { line, what }) if !books_twice => {
+                Conclusion::Gap(Raised { line, error: what })
+            }
             _ => Conclusion::Series(failure),
         }
         .into()

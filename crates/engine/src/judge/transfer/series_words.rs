@@ -46,7 +46,13 @@ pub(super) fn sentences(lang: Lang, failure: &SeriesFailure) -> Vec<String> {
             "第 {} 行给两笔转账发的键都是“{}”，银行把第二笔当成了重试。",
             &[&line.to_string(), &Short(key).to_string()],
         ),
-        Some(SeriesCause::Raised { line, error: what } | SeriesCause::Gap { line, what }) => {
+        Some(SeriesCause::Gap { line, .. }) => say(
+            lang,
+            "A bank has booked it twice before line {}, which is not simulated.",
+            "在执行到无法模拟的第 {} 行之前，银行已经为它重复记账。",
+            &[&line.to_string()],
+        ),
+        Some(SeriesCause::Raised { line, error: what }) => {
             say(lang, "Line {} raises “{}”.", "第 {} 行抛出了“{}”。", &[&line.to_string(), what])
         }
         None => outcome(lang, failure),

@@ -350,8 +350,16 @@ pub fn counted_runs(lang: Lang, runs: u64) -> String {
     fill(words.say(lang), &[with_commas(runs)])
 }
 
-/// Summarises random runs. `law` is the law that the last run broke, or `None` if no run broke a law.
-pub fn random_headline(lang: Lang, runs: u64, law: Option<Law>) -> String {
+/// Says that no run broke one of `laws`, such as `No breach of “An order is charged once” found`.
+pub fn no_breach_of(lang: Lang, laws: &[Law]) -> String {
+    let judged = laws.iter().filter(|law| **law != Law::EVERY_LINE_IS_SIMULATED || laws.len() == 1);
+    let titles: Vec<String> = judged.map(|law| quoted(lang, law.title.say(lang))).collect();
+    let words = Text::new("No breach of {} found", "没有发现违反{}的情况");
+    fill(words.say(lang), &[titles.join(sep(lang))])
+}
+
+/// Summarises random runs that were judged by `laws`. `law` is the one that the last run broke, if any.
+pub fn random_headline(lang: Lang, runs: u64, laws: &[Law], law: Option<Law>) -> String {
     if law == Some(Law::EVERY_LINE_IS_SIMULATED) {
         let words = Text::new(
             "Cannot tell: random run {} meets a line that is not simulated.",
@@ -360,9 +368,8 @@ pub fn random_headline(lang: Lang, runs: u64, law: Option<Law>) -> String {
         return fill(words.say(lang), &[with_commas(runs)]);
     }
     let Some(law) = law else {
-        let words =
-            Text::new("Nothing found in {}. That is no proof.", "{}都没有发现问题。但这不是证明。");
-        return fill(words.say(lang), &[counted_runs(lang, runs)]);
+        let words = Text::new("{0} in {1}. That is no proof.", "{1}都{0}。但这不是证明。");
+        return fill(words.say(lang), &[no_breach_of(lang, laws), counted_runs(lang, runs)]);
     };
     let words =
         Text::new("Not safe: random run {} breaks {}.", "不安全：第 {} 次随机运行违反了{}。");

@@ -1,22 +1,24 @@
 //! A worker's channels: the requests that it has open, and their timers.
 
-use faultline_kernel::Span;
+use faultline_kernel::{Rare, Span};
 
 use super::wire::{Alarm, Tag, Timer};
 use super::worker::Context;
-use crate::connection::{Connection, Numbering};
+use crate::connection::{Connection, Numbering, Ticket};
 use crate::program::answers::{elsewhere, error};
 use crate::program::call::{Api, Channel, Event};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct ChannelState {
-    pub redis: Connection,
+    redis: Connection,
     pub bank: Connection,
     /// The API that the open request to the bank uses.
     pub api: Option<Api>,
     /// Whether Redis keeps watched keys or a transaction for this connection.
     pub continues: bool,
     alarm: Option<Alarm>,
+    /// Whether the open request to Redis has no ticket of its own, so that only its timer can end it.
+    lacks_ticket: Rare<bool>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -37,7 +39,14 @@ impl Channels {
         while self.lines.len() <= channel.into() {
             let redis = Connection::new(Numbering::InOrder, self.epoch);
             let bank = Connection::new(Numbering::Unordered, self.epoch);
-            self.lines.push(ChannelState { redis, bank, api: None, continues: false, alarm: None });
+            self.lines.push(ChannelState {
+                redis,
+                bank,
+                api: None,
+                continues: false,
+                alarm: None,
+                lacks_ticket: Rare(false),
+            });
         }
         &mut self.lines[usize::from(channel)]
     }
@@ -76,10 +85,16 @@ impl Channels {
 
     /// Drops a channel's request and connection after its timer has fired, and returns the event for the program.
     pub(super) fn end(&mut self, Timer(alarm, channel): Timer) -> Event<'static> {
-        let api = self.line(channel).close();
+        let line = self.line(channel);
+        let (was_connected, api) = (line.continues, line.close());
+        if alarm == Alarm::Refused {
+            // A short outage can refuse any number of tries, and the first one after it must get its reply.
+            line.redis.forget_unanswered();
+        }
         match (alarm, api) {
             (Alarm::Sleep | Alarm::RedisTimeout | Alarm::BankTimeout, _) => Event::Timeout,
-            (Alarm::Reset, _) => Event::Reset,
+            (Alarm::Refused, _) if !was_connected => Event::NoServer,
+            (Alarm::Reset | Alarm::Refused, _) => Event::Reset,
             (Alarm::ServerError(status), Some(Api::Module)) => {
                 Event::Refused("Unavailable", format!("error {status}"))
             }
@@ -96,12 +111,24 @@ impl Channels {
 }
 
 impl ChannelState {
+    /// Opens a request to Redis.
+    pub(super) fn ask_redis(&mut self) -> Ticket {
+        let ticket = self.redis.open();
+        self.lacks_ticket = Rare(!self.redis.is_open());
+        ticket
+    }
+
+    pub(super) fn waits_for_redis(&self) -> bool {
+        self.redis.is_open() || self.lacks_ticket.0
+    }
+
     fn close(&mut self) -> Option<Api> {
         for connection in [&mut self.redis, &mut self.bank].into_iter().filter(|it| it.is_open()) {
             connection.abandon();
         }
         self.continues = false;
         self.alarm = None;
+        self.lacks_ticket = Rare(false);
         self.api.take()
     }
 }

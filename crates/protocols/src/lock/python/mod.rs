@@ -150,8 +150,12 @@ fn open(settings: &Settings) -> Simulation {
 
 /// Returns the error that ends an unanswered request before the program's own time-out, if one is configured.
 fn no_answer(settings: &Settings) -> Option<Alarm> {
-    let reset = (settings.choice_of(&NO_ANSWER) == "reset").then_some(Alarm::Reset);
-    failure_status(settings).map(Alarm::ServerError).or(reset)
+    let of_connection = match settings.choice_of(&NO_ANSWER) {
+        "reset" => Some(Alarm::Reset),
+        "refused" => Some(Alarm::Refused),
+        _ => None,
+    };
+    failure_status(settings).map(Alarm::ServerError).or(of_connection)
 }
 
 fn chance(settings: &Settings, worker: u8) -> RandomRange {

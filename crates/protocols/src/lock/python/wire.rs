@@ -337,6 +337,8 @@ pub(super) enum Alarm {
     ServerError(u16),
     /// A request that does not reach the bank's books is answered with this status.
     Answer(u16),
+    /// Redis has stopped, and its machine refuses the connection.
+    Refused,
 }
 
 impl Timed for Timer {
@@ -356,6 +358,11 @@ impl Timed for Timer {
                     "{it} gets a connection reset instead of an answer",
                     "{it}没等到响应，连接被重置",
                 ),
+            ),
+            Alarm::Refused => TimerWords::new(
+                "refused",
+                Text::new("connection refused", "连接被拒绝"),
+                Text::new("{it} cannot connect to Redis", "{it}连不上 Redis"),
             ),
             Alarm::ServerError(_) => TimerWords::new(
                 "server-error",

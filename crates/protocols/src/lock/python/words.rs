@@ -15,7 +15,7 @@ pub(crate) const NOTES: Notes = notes!("lock/python");
 pub(super) const RESETS_TAKE_A_SECOND: Assumption = Assumption {
     with: &["no-answer reset"],
     text: Text::new(
-        "Assumes that each failed try takes 1 s. A stopped server refuses at once, so redis-py’s default retries end after about 4 s, not 11 s.",
-        "前提：每次失败的尝试耗时 1 秒。服务停止后连接会立即被拒绝，所以 redis-py 的默认重试约 4 秒就会用完，而不是 11 秒。",
+        "Assumes that each failed try takes 1 s. A stopped Redis refuses at once (no-answer=refused), so redis-py’s default retries end after about 4 s, not 11 s.",
+        "前提：每次失败的尝试耗时 1 秒。Redis 停止后连接会立即被拒绝（no-answer=refused），所以 redis-py 的默认重试约 4 秒就会用完，而不是 11 秒。",
     ),
 };

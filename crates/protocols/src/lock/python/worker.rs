@@ -327,16 +327,18 @@ impl Worker {
         Ok(())
     }
 
-    /// Sets a channel's timer to the program's time-out, or to the reset or HTTP error that comes earlier.
+    /// Sets a channel's timer to the program's time-out, or to the error that comes in its place.
     fn time(&self, memory: &mut Memory, channel: Channel, timeout: Option<Span>, cx: &mut Context) {
         if matches!(memory.channels.alarm(channel), Some(Alarm::Answer(_))) {
             return;
         }
         let line = memory.channels.line(channel);
-        let (own, sooner) = match (line.api, line.redis.is_open()) {
-            (Some(_), _) => (Alarm::BankTimeout, self.no_answer),
-            (None, true) => (Alarm::RedisTimeout, self.no_answer.filter(|it| *it == Alarm::Reset)),
-            (None, false) => (Alarm::Sleep, None),
+        let (own, sooner) = match (line.api, line.waits_for_redis(), self.no_answer) {
+            (Some(_), _, Some(Alarm::Refused)) => (Alarm::BankTimeout, None),
+            (Some(_), _, error) => (Alarm::BankTimeout, error),
+            (None, true, Some(Alarm::ServerError(_))) => (Alarm::RedisTimeout, None),
+            (None, true, error) => (Alarm::RedisTimeout, error),
+            (None, false, _) => (Alarm::Sleep, None),
         };
         if let (Alarm::Sleep, Some(time)) = (own, timeout) {
             memory.note_sleep(time, cx);
@@ -344,6 +346,7 @@ impl Worker {
         let patience =
             timeout.map_or(PROXY_PATIENCE, |it| PROXY_PATIENCE.min(Span::us(it.as_us() / 2)));
         let alarm = match sooner {
+            Some(Alarm::Refused) => Some((Alarm::Refused, ROUND_TRIP)),
             Some(alarm) if patience >= ROUND_TRIP => Some((alarm, patience)),
             _ => timeout.map(|timeout| (own, timeout)),
         };
@@ -364,7 +367,7 @@ impl Worker {
             memory.release(cx);
         }
         let open = memory.channels.line(channel);
-        let (tag, continues) = (Tag { channel, ticket: open.redis.open() }, open.continues);
+        let (tag, continues) = (Tag { channel, ticket: open.ask_redis() }, open.continues);
         cx.send(
             self.redis,
             Command { tag, db, requests: requests.to_vec(), continues, order, line },

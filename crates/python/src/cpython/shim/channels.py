@@ -9,6 +9,9 @@ from typing import Any
 from . import calls, clocks, frames
 from .frames import Place
 
+FAILURES = ("timeout", "reset", "no-server")
+"""The events that end a connection."""
+
 MOST_CHANNELS = 16
 SHORTEST_TIMER = 0.001
 
@@ -84,7 +87,7 @@ class Channel:
     def _deliver(self, event: list[Any]) -> None:
         if event[0] == "timeout" and self._deadline is not None:
             clocks.monotonic.reach(self._deadline)
-        if event[0] in ("timeout", "reset"):
+        if event[0] in FAILURES:
             self.is_held = False
             self._requests.clear()
         self._is_asking, self._deadline = False, None

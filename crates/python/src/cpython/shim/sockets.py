@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from . import calls, threads, tls
-from .channels import Channel
+from .channels import FAILURES, Channel
 from .frames import patch
 from .http1 import REQUEST_LINE, Http
 from .resp import Redis
@@ -112,7 +112,7 @@ class Socket(tls.Session):
             calls.gap("using a connection again after its time-out is not simulated")
 
     def _on_event(self, event: list[Any]) -> None:
-        if event[0] in ("timeout", "reset"):
+        if event[0] in FAILURES:
             self._failure = event[0]
         else:
             assert self._server and event[0] == ("redis" if isinstance(self._server, Redis) else "http")
@@ -132,7 +132,7 @@ class Socket(tls.Session):
         if not self.is_readable():
             self._wait_for_answer()
         if not self._answers and self._failure:
-            raise _error(errno.ECONNRESET)
+            raise _error(errno.ECONNREFUSED if self._failure == "no-server" else errno.ECONNRESET)
         data = bytes(self._answers[:most])
         if not flags & socket.MSG_PEEK:
             del self._answers[:most]

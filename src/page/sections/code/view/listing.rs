@@ -1,7 +1,6 @@
 //! The panel beside a run of the user's Python worker: buttons, errors and faults.
 
-use faultline_engine::judge::cannot_tell;
-use faultline_engine::own_code::program::gap;
+use faultline_engine::judge::note_on_gap;
 use faultline_engine::words::Text;
 use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::text::fill;
@@ -36,7 +35,7 @@ pub(crate) fn program_story(player: &Player, cx: &PageCx, crumb: Html) -> Html {
         .index()
         .broken_at(Law::EVERY_LINE_IS_SIMULATED)
         .is_some_and(|at| at as usize <= run.position());
-    let gap = if has_met_gap { gap(&run) } else { None };
+    let gap = if has_met_gap { note_on_gap(lang, &run) } else { None };
     let raised = own_code::exception(&run);
     html! {
         <div class="story">
@@ -52,7 +51,7 @@ pub(crate) fn program_story(player: &Player, cx: &PageCx, crumb: Html) -> Html {
                 <p class="trouble" role="status"><b>{ own_code::in_line(lang, raised.line as usize) }</b>{ " " }{ raised.error }</p>
             }
             if let Some(gap) = gap {
-                <p class="trouble" role="status">{ cannot_tell(lang, &gap) }</p>
+                <p class="trouble" role="status">{ gap }</p>
             }
             if let Some(versions) = recorded {
                 <p class="gloss">{ fill(RECORDED.say(lang), &[versions]) }</p>
