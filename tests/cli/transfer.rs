@@ -58,6 +58,24 @@ fn assert_exit_codes(folder: &str, [for_sql, for_scripts]: [&str; 2]) {
 fn inputs_that_were_misjudged_get_their_exit_codes() {
     assert_exit_codes("verdicts", ["run"; 2]);
     assert_exit_codes("reports", ["why"; 2]);
+    assert_exit_codes("single", ["explore", "run"]);
+}
+
+#[test]
+#[ignore = "thorough"]
+fn inputs_that_passed_by_mistake_get_their_exit_codes() {
+    let (table, mut wrong) = (include_str!("../data/faults/passes/expected.tsv"), Vec::new());
+    for row in table.lines() {
+        let [file, arguments, code] = row.split('\t').collect::<Vec<_>>()[..] else {
+            panic!("{row}")
+        };
+        let arguments = arguments.replace(file, &format!("tests/data/faults/passes/{file}"));
+        let output = run(&arguments.split(' ').collect::<Vec<_>>());
+        if output.status.code() != code.parse().ok() {
+            wrong.push(format!("{arguments}: {}", said(&output)));
+        }
+    }
+    assert_eq!(wrong, Vec::<String>::new());
 }
 
 #[test]

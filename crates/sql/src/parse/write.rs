@@ -187,7 +187,7 @@ impl Lower<'_> {
                 values.push(if is_default(expr) {
                     None
                 } else {
-                    Some(self.stored(expr, table, place)?)
+                    Some(self.column_value(expr, table, place)?)
                 });
             }
             lowered.push(values);
@@ -196,7 +196,12 @@ impl Lower<'_> {
     }
 
     /// Lowers the value for a column.
-    pub(super) fn stored(&mut self, value: &ast::Expr, table: usize, column: usize) -> Read<Expr> {
+    pub(super) fn column_value(
+        &mut self,
+        value: &ast::Expr,
+        table: usize,
+        column: usize,
+    ) -> Read<Expr> {
         let (typed, name) = (self.expr(value)?, &self.schema.tables[table].columns[column].name);
         let stored = self.schema.assigned(typed, self.kind_of(table, column));
         stored.map_err(|refusal| refusal.within(format_args!("{name} = {value}")))
@@ -335,7 +340,7 @@ impl Lower<'_> {
             let value = if is_default(value) {
                 self.schema.tables[table].columns[column].default.clone()
             } else {
-                self.stored(value, table, column)?
+                self.column_value(value, table, column)?
             };
             // `id = id` is the usual way to make an upsert do nothing.
             if self.schema.tables[table].key().contains(&column) && value != Expr::Column(column) {

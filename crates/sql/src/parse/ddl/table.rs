@@ -188,7 +188,8 @@ impl Definitions {
         name: Option<&ast::Ident>,
         option: &ColumnOption,
     ) -> Read<()> {
-        let value = |expr| Lower::new(&self.schema, &Names::of_setup()).stored(expr, table, place);
+        let value =
+            |expr| Lower::new(&self.schema, &Names::of_setup()).column_value(expr, table, place);
         match option {
             ColumnOption::Null | ColumnOption::Comment(_) => {}
             ColumnOption::NotNull => self.schema.tables[table].columns[place].is_required = true,
