@@ -89,7 +89,7 @@ impl Model for Refinement {
             return self.search.actions(&state.concrete, turns);
         }
         let memo = &mut self.memo.lock().expect("no thread has panicked");
-        timed::turns(&Packed::of(&state.concrete, memo), &self.bounds, memo, turns);
+        timed::turns_within(&Packed::of(&state.concrete, memo), &self.bounds, memo, turns);
     }
 
     fn next_state(&self, state: &State, turn: &Turn) -> Option<State> {

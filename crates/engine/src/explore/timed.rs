@@ -68,7 +68,7 @@ pub(super) fn turns(
 }
 
 #[inline]
-fn turns_within(
+pub(super) fn turns_within(
     world: &Packed,
     bounds: &Bounds,
     memo: &mut Memo,
