@@ -32,7 +32,7 @@ fn a_pass_says_what_was_tried_and_leaves_the_counts_to_json() {
          Tried: crash, pause, cut, drop, duplicate, delay.\n\
          Partly tried: errors, outages, declines, forgotten keys, three orders.\n\
          Line 8 never ran.\n\
-         This is no proof. Not tried: more faults, delays that outlast a key, long outages of Redis, many orders, rare numbers or dates.\n\
+         This is no proof. Not tried: more faults, delays that outlast a key, long Redis downtime, many orders, rare numbers or dates.\n\
          Amounts are not judged.\n"
     );
     let report = json(&run(&["explore", &file, "--json"]));

@@ -27,8 +27,8 @@ pub fn note_on_gap(lang: Lang, run: &Timeline) -> Option<String> {
         return Some(cannot_tell(lang, &gap));
     }
     let words = Text::new(
-        "The harm is done before line {}, and nothing after that line is judged: {}",
-        "损害在执行到第 {} 行之前已经发生，这一行之后不再判断：{}",
+        "The harm is done before line {}. What follows says nothing about the real program: {}",
+        "损害在执行到第 {} 行之前已经发生。之后的步骤不能代表真实的程序：{}",
     );
     Some(fill(words.say(lang), &[&gap.line.to_string(), &gap.error]))
 }

@@ -23,7 +23,7 @@ const MOST_LISTED: usize = 8;
 const SEMICOLON: Text = Text::new("; ", "；");
 
 const NO_PROOF: Text = Text::new(
-    "This is no proof. Not tried: more faults, {}long outages of Redis, many orders, rare numbers or dates.",
+    "This is no proof. Not tried: more faults, {}long Redis downtime, many orders, rare numbers or dates.",
     "这不是证明。未尝试：更多故障、{}Redis 长时间中断、大量订单、少见的数字或日期。",
 );
 

@@ -74,9 +74,9 @@ impl<'p> Interpreter<'p> {
         self.block(MODULES[0].body(), &builtins)
     }
 
-    /// Tells whether a function of this module is under way.
-    pub(super) fn is_under(&self, module: &str) -> bool {
-        self.at.iter().any(|(file, _)| name_of(*file) == module)
+    /// Tells whether a function of this package, or of one of its parts, is under way.
+    pub(super) fn is_under(&self, package: &str) -> bool {
+        self.at.iter().any(|(file, _)| name_of(*file).starts_with(package))
     }
 
     /// Makes the variables of a module that has not run yet.
