@@ -11,6 +11,10 @@ fn grid(name: &str, sql: &str) -> String {
     verdicts(&with_file("explore", name, sql, &["--json"])).join(" ")
 }
 
+fn first_cell(name: &str, sql: &str) -> String {
+    verdicts(&with_file("explore", name, sql, &[FIRST_CELL[0], FIRST_CELL[1], "--json"])).concat()
+}
+
 #[test]
 fn a_tie_oversells_until_a_key_ends_the_order() {
     assert_eq!(grid("tie.sql", TIE), "broken safe_retry safe_retry broken broken safe_deadlock");
@@ -31,12 +35,13 @@ fn the_answer_names_the_row_in_both_languages() {
             "en",
             "In line 7, A takes stock (warehouse 'paris'), then B takes stock (warehouse 'paris').",
         ),
-        ("explore", "zh", "第 7 行：A 选中 stock (warehouse 'paris')"),
+        ("why", "zh", "第 7 行：A 选中 stock (warehouse 'paris')"),
         ("why", "en", "app-b gets stock (warehouse 'paris')"),
         ("why", "en", "check-then-act race"),
         ("why", "zh", "app-b 拿到的是 stock (warehouse 'paris')"),
     ] {
-        let answer = said(&with_file(command, "tie-told.sql", TIE, &["--lang", lang]));
+        let more: &[&str] = if command == "why" { &["--lang", lang] } else { &[] };
+        let answer = said(&with_file(command, "tie-told.sql", TIE, more));
         let unwrapped = answer.split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(unwrapped.contains(words), "{answer}");
     }
@@ -67,10 +72,23 @@ COMMIT;
 
 #[test]
 fn a_serial_order_may_pick_any_row_but_cannot_give_one_job_to_two() {
-    let verdict = |sql: &str| {
-        verdicts(&with_file("explore", "queue.sql", sql, &[FIRST_CELL[0], FIRST_CELL[1], "--json"]))
-    };
-    assert_eq!(verdict(QUEUE), ["safe"]);
-    assert_eq!(verdict(&QUEUE.replace(" SKIP LOCKED", "")), ["safe"]);
-    assert_eq!(verdict(&QUEUE.replace(" FOR UPDATE SKIP LOCKED", "")), ["broken"]);
+    let verdict = |sql: &str| first_cell("queue.sql", sql);
+    assert_eq!(verdict(QUEUE), "safe");
+    assert_eq!(verdict(&QUEUE.replace(" SKIP LOCKED", "")), "safe");
+    assert_eq!(verdict(&QUEUE.replace(" FOR UPDATE SKIP LOCKED", "")), "broken");
+}
+
+#[test]
+fn a_report_may_return_any_row_of_a_tie() {
+    let sql = "CREATE TABLE jobs (id INT PRIMARY KEY, worker INT NOT NULL);
+INSERT INTO jobs VALUES (1, 0), (2, 0);
+-- transaction: take
+UPDATE jobs SET worker = 7 WHERE id = 2;
+-- transaction: report
+SELECT id FROM jobs WHERE worker = 0 LIMIT 1;
+SELECT worker FROM jobs WHERE id = 2;
+-- run: take()
+-- run: report()";
+    assert_eq!(first_cell("free-job.sql", sql), "broken");
+    assert_eq!(first_cell("free-job.sql", &sql.replace("LIMIT", "ORDER BY id LIMIT")), "safe");
 }

@@ -80,6 +80,7 @@ impl<'b> Builder<'b> {
         command.caught = catches.iter().map(|(condition, ..)| condition.prefix.clone()).collect();
         command.step = Some(step);
         command.kept = match command.kept {
+            _ if into.is_empty() && command.is_returned => Kept::All,
             _ if into.is_empty() => Kept::Nothing,
             Kept::All if command.sets_user_variables => Kept::Only,
             Kept::All => Kept::First,
