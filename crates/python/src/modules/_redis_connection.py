@@ -106,3 +106,7 @@ def encode(value: Any) -> str | bytes:
     if isinstance(value, bool) or not isinstance(value, (int, float)):
         raise DataError(f"Invalid input of type: '{kind(value)}'. Convert to a bytes, string, int or float first.")
     return repr(value)
+
+
+# `_no_server` has a file of its own, so that only a program that is refused has it in its state.
+# mypy: disable-error-code="attr-defined"
