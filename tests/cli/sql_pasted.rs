@@ -50,7 +50,7 @@ fn a_race_that_was_not_tested_fails_the_build() {
         }
     }
     let grid = ask("explore", &["--json"]);
-    assert_eq!(verdicts(&grid), ["not_tested"; 6]);
+    assert_eq!(verdicts(&grid), ["not_tested"; 3], "the log’s `::` leaves MySQL out");
 
     let script = cells(&grid)[0]["script"].as_str().unwrap().to_owned();
     let arguments = ["explore", "--from", "-", "--faults", "0", "--json"];

@@ -67,7 +67,7 @@ fn all_refusals_come_at_once_without_their_consequences() {
         CREATE RULE keep AS ON DELETE TO t DO INSTEAD NOTHING;
         -- transaction: pay
         SELECT rate * 2 INTO :rate FROM t;
-        SELECT AVG(v) INTO :mean FROM t;
+        SELECT STDDEV(v) INTO :mean FROM t;
         IF SQRT(:mean) > :rate THEN
         UPDATE t SET v = :mean;
         END IF;
