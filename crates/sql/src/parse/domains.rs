@@ -43,6 +43,13 @@ pub(super) fn has_constraint(setup: &[&[Lexeme]], of_type: &[Lexeme]) -> bool {
     definitions(setup, of_type).into_iter().flatten().any(|word| is_any(word, "CHECK NOT"))
 }
 
+/// Tells whether a type is a domain with `NOT NULL` and without a default.
+pub(super) fn forbids_null(setup: &[&[Lexeme]], of_type: &[Lexeme]) -> bool {
+    let words = definitions(setup, of_type).concat();
+    words.windows(2).any(|pair| after(pair, "NOT NULL").is_some())
+        && !words.iter().any(|word| word.is("DEFAULT"))
+}
+
 /// Refuses a value for the column or variable `target`.
 pub(super) fn may_reject(target: &str, of_type: &[Lexeme]) -> Refusal {
     Refusal::new(

@@ -5,13 +5,20 @@ use sqlparser::ast::{self, BinaryOperator as Binary, UnaryOperator as Unary};
 
 use super::formula::OperandShape;
 use super::identifier::in_other_case;
-use super::kind::{Context, Kind, Typed, number_kind};
+use super::kind::{Context, Kind, Typed, lacking, number_kind, open_type};
+use super::lexer::unreadable;
 use super::lower::{Lower, line_of, lowercase};
 use super::tree::{Cause, Datum, Decimal, Engine, Expr, Op, ROW_COUNT, Refusal, Shape, Type};
-use super::{Read, column, forbid, refuse, typo, unmodelled};
+use super::{Read, column, refuse, typo, unmodelled};
 
 fn negated(is_negated: bool, expr: Expr) -> Expr {
     if is_negated { Expr::Apply(Op::Not, vec![expr]) } else { expr }
+}
+
+/// Tells whether an expression is a comparison without parentheses. PostgreSQL lets no other follow it.
+fn is_comparison(expr: &ast::Expr) -> bool {
+    use Binary::{Eq, Gt, GtEq, Lt, LtEq, NotEq};
+    matches!(expr, ast::Expr::BinaryOp { op: Eq | NotEq | Lt | LtEq | Gt | GtEq, .. })
 }
 
 /// Joins two conditions. `id = 1 OR id = 2` becomes an `IN`, for which an index is used.
@@ -142,11 +149,12 @@ impl Lower<'_> {
                     // MySQL finds one type for all three.
                     let all = [self.expr(expr)?.1, self.expr(low)?.1, self.expr(high)?.1];
                     let quoted = all.iter().filter(|kind| **kind == Kind::Quoted).count();
-                    let is_mixed = all[0] == Kind::Quoted && quoted == 2;
-                    forbid(&[(
-                        is_mixed && !all.iter().all(|kind| kind.is_text()),
-                        "'…' BETWEEN '…' AND …",
-                    )])?;
+                    if all[0] == Kind::Quoted
+                        && quoted == 2
+                        && !all.iter().all(|kind| kind.is_text())
+                    {
+                        return Err(open_type());
+                    }
                 }
                 let bounds = vec![
                     self.comparison("# >= #", expr, low)?,
@@ -328,6 +336,9 @@ impl Lower<'_> {
                 self.sameness(left, right)?
             }
             Binary::Eq | Binary::NotEq | Binary::Lt | Binary::LtEq | Binary::Gt | Binary::GtEq => {
+                if !self.is_mysql() && is_comparison(left) {
+                    return unreadable(&format!("{left} {op} {right}"));
+                }
                 let sides = self.sides(left, right)?;
                 self.compared(&format!("# {op} #"), self.beside_column(sides)?)?
             }
@@ -342,108 +353,6 @@ impl Lower<'_> {
             _ => return unmodelled(op),
         };
         Ok((condition, Kind::truth(self.schema.engine)))
-    }
-
-    pub(super) fn comparison(
-        &mut self,
-        form: &str,
-        left: &ast::Expr,
-        right: &ast::Expr,
-    ) -> Read<Expr> {
-        let operands = self.sides(left, right)?;
-        self.compared(form, operands)
-    }
-
-    /// Reads quoted text as MySQL does beside a column of integers: with all its digits.
-    fn beside_column(&self, mut sides: Vec<Typed>) -> Read<Vec<Typed>> {
-        if let [(Expr::Column(_), own), quoted @ (_, Kind::Quoted)]
-        | [quoted @ (_, Kind::Quoted), (Expr::Column(_), own)] = &mut sides[..]
-            && self.is_mysql()
-            && own.is_integer()
-        {
-            *quoted = (self.schema.assigned(quoted.clone(), *own)?, *own);
-        }
-        Ok(sides)
-    }
-
-    /// Lowers an `IN`. The servers find the type of quoted text in a mixed list in different ways.
-    fn among(&self, operands: Vec<Typed>) -> Read<Expr> {
-        let kinds = || operands.iter().map(|(_, kind)| *kind);
-        let mut typed = kinds().filter(|kind| !kind.is_open());
-        if let Some(first) = typed.next()
-            && kinds().any(|kind| kind == Kind::Quoted)
-        {
-            let is_mixed =
-                typed.any(|kind| kind != first && !(kind.is_integer() && first.is_integer()));
-            let are_both_quoted =
-                operands[0].1 == Kind::Quoted && kinds().skip(1).any(|kind| kind == Kind::Quoted);
-            if is_mixed || are_both_quoted && first != Kind::Text {
-                return refuse(
-                    "This IN has quoted text beside values of several types, which is not modelled. Use one type for all.",
-                    "这个 IN 里既有带引号的文本，又有多种类型的值，模型不支持。请让所有值的类型一致。",
-                    &[],
-                );
-            }
-        }
-        let (_, parts) = self.comparable("# = #", operands)?;
-        Ok(Expr::Apply(Op::In, parts))
-    }
-
-    /// Lowers an equality for which NULL is the same as NULL.
-    fn sameness(&mut self, left: &ast::Expr, right: &ast::Expr) -> Read<Expr> {
-        let equality = self.comparison("# = #", left, right)?;
-        let Expr::Apply(_, sides) = &equality else { return Ok(equality) };
-        // It would run twice, and InnoDB may search an index for it.
-        forbid(&[(
-            equality.has_query() || self.is_mysql() && equality.has_column(),
-            "column <=> …",
-        )])?;
-        let are_null = sides.iter().map(|side| Expr::Apply(Op::IsNull, vec![side.clone()]));
-        let are_null = Expr::Apply(Op::And, are_null.collect());
-        Ok(Expr::Apply(Op::Coalesce, vec![equality, are_null]))
-    }
-
-    /// Converts the operands of a comparison, and returns them with its operator.
-    fn comparable(&self, form: &str, operands: Vec<Typed>) -> Read<(Op, Vec<Expr>)> {
-        // MySQL moves a quoted time as text, and would compare it with other quoted text as such.
-        let moves_text = &mut |part: &Expr| matches!(part, Expr::Apply(Op::Shift, of) if matches!(&of[0], Expr::Value(time) if time.relative().is_none()));
-        let are_texts = operands.iter().any(|(_, kind)| *kind == Kind::Quoted)
-            && operands.iter().any(|(operand, _)| operand.any(moves_text));
-        forbid(&[(self.is_mysql() && are_texts, "'…' + INTERVAL … < '…'")])?;
-        let row = self.schema.resolved(form, operands)?;
-        let (op, kind) = (row.op().cloned().unwrap_or(Op::Eq), row.takes);
-        let is_ordered = !matches!(op, Op::Eq | Op::Ne);
-        if kind.is_time() {
-            self.note_compared_times(&row.operands, is_ordered);
-        }
-        let mut parts = Vec::new();
-        for part in row.operands {
-            parts.push(match part {
-                Expr::Value(Datum::Text(text)) if self.is_mysql() && text.ends_with(' ') => {
-                    return Err(Refusal::trailing_space(&text));
-                }
-                _ if is_ordered => self.schema.ranked(part, kind),
-                _ => part,
-            });
-        }
-        Ok((op, parts))
-    }
-
-    /// Compares two operands. A column goes to the left, where the choice of an index looks for it.
-    pub(super) fn compared(&self, form: &str, operands: Vec<Typed>) -> Read<Expr> {
-        let (op, mut parts) = self.comparable(form, operands)?;
-        if !matches!(&parts[..], [left, Expr::Column(_)] if !left.has_column()) {
-            return Ok(Expr::Apply(op, parts));
-        }
-        parts.reverse();
-        let mirrored = match op {
-            Op::Lt => Op::Gt,
-            Op::Le => Op::Ge,
-            Op::Gt => Op::Lt,
-            Op::Ge => Op::Le,
-            _ => op,
-        };
-        Ok(Expr::Apply(mirrored, parts))
     }
 
     fn case(
@@ -466,7 +375,9 @@ impl Lower<'_> {
                     };
                     // Here MySQL compares their bits, so that -1 is the largest unsigned number.
                     let mixes_signs = has(may_be_negative) && has(|side| side.1 == Kind::Unsigned);
-                    forbid(&[(mixes_signs, "CASE unsigned WHEN signed")])?;
+                    if mixes_signs {
+                        return Err(lacking(&[Kind::Unsigned, Kind::BigInt], None));
+                    }
                     self.compared("# = #", sides)?
                 }
                 None => self.condition(condition)?,
@@ -486,7 +397,7 @@ impl Lower<'_> {
     }
 
     /// Makes text of a value that has no type yet, where nothing beside it can give it one.
-    fn settled(&self, (value, kind): Typed) -> Typed {
+    pub(super) fn settled(&self, (value, kind): Typed) -> Typed {
         let is_text = kind == Kind::Quoted || kind == Kind::Null && !self.is_mysql();
         (value, if is_text { Kind::Text } else { kind })
     }

@@ -208,12 +208,12 @@ impl Lower<'_> {
 
     /// Lowers `NULLIF`. Its result is the first operand, in PostgreSQL as the comparison has converted it.
     fn null_if(&mut self, value: &ast::Expr, other: &ast::Expr) -> Read<Typed> {
+        let written = format!("NULLIF({value}, {other})");
         let (value, other) = (self.expr(value)?, self.expr(other)?);
         // In a WHERE, MySQL 8.4 can take this for NULL in every row.
-        forbid(&[(
-            self.is_mysql() && !value.0.has_column() && other.0.has_column(),
-            "NULLIF(constant, column)",
-        )])?;
+        if self.is_mysql() && !value.0.has_column() && other.0.has_column() {
+            return unmodelled(written);
+        }
         let sides = vec![self.copied(&value)?, other];
         let compared = self.schema.resolved("# = #", sides.clone())?.takes;
         let is_converted = value.1.is_open() || !compared.is_integer() && !compared.is_time();
@@ -253,8 +253,8 @@ impl Lower<'_> {
                 Ok(units as usize)
             }
             _ => refuse(
-                "`{}` must be a fixed whole number.",
-                "`{}` 必须是固定的整数。",
+                "`{}` must be a fixed whole number, and not negative.",
+                "`{}` 必须是固定的非负整数。",
                 &[&expr.to_string()],
             ),
         }

@@ -240,6 +240,13 @@ impl<'t> Lexer<'t> {
             {
                 unmodelled(format!("/*{comment}*/"))
             }
+            Some((comment, _)) if self.engine == Engine::Postgres && comment.contains("/*") => {
+                refuse(
+                    "PostgreSQL nests comments, which is not modelled. Remove the inner /*.",
+                    "PostgreSQL 的注释可以嵌套，模型不支持。请删掉里面的 /*。",
+                    &[],
+                )
+            }
             Some((_, rest)) => {
                 self.rest = rest;
                 Ok(())
@@ -290,10 +297,12 @@ impl<'t> Lexer<'t> {
             }
             // Blogs turn both `--` and a minus into a dash, so inside a statement a dash is unclear.
             (first @ ('#' | '–' | '—'), _) | (first @ '-', '-') => {
+                // In PostgreSQL, `#` is an operator.
+                let is_comment = first == '-' || first == '#' && self.engine == Engine::MySql;
                 self.next();
                 match directive(self.take_while(|it| it != '\n')) {
                     Some((section, text)) => (Class::Directive(section), text.to_owned()),
-                    None if first.is_ascii() || !self.is_in_statement => return Ok(None),
+                    None if is_comment || !self.is_in_statement => return Ok(None),
                     None => return unreadable(&first.to_string()),
                 }
             }
@@ -331,6 +340,15 @@ impl<'t> Lexer<'t> {
                     false => first.to_string(),
                 };
                 sign.chars().for_each(|_| _ = self.next());
+                // PostgreSQL reads these with the sign after them as one operator, which it lacks.
+                let (next, is_greedy) = (self.peek(0), ["!=", "%", "||"].contains(&sign.as_str()));
+                if self.engine == Engine::Postgres
+                    && is_greedy
+                    && "+-".contains(next)
+                    && self.peek(1) != '-'
+                {
+                    return unreadable(&format!("{sign}{next}"));
+                }
                 (Class::Sign, sign)
             }
         }))

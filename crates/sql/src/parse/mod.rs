@@ -12,6 +12,7 @@ mod clock;
 mod collation;
 mod column;
 mod common_tables;
+mod comparison;
 mod compound;
 mod control;
 mod ddl;

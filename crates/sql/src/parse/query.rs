@@ -3,6 +3,7 @@
 use sqlparser::ast;
 
 use super::clauses::{Body, Clauses, sort_key};
+use super::interval::unnested;
 use super::kind::{Kind, Typed};
 use super::lower::{Lower, lowercase, simple, table_named};
 use super::tokens::WEAKER;
@@ -120,8 +121,14 @@ impl Lower<'_> {
                 );
             }
         }
-        let (items, kinds): (Vec<Expr>, Vec<Kind>) =
-            items.into_iter().map(|(_, item)| item).unzip();
+        // To compare a column of the result, PostgreSQL has to give it a type.
+        let (items, kinds): (Vec<Expr>, Vec<Kind>) = items
+            .into_iter()
+            .map(|(_, item)| {
+                let is_settled = !self.is_mysql() && (body.is_distinct || group.contains(&item.0));
+                if is_settled { self.settled(item) } else { item }
+            })
+            .unzip();
         let outputs = || items.iter().chain([&having]).chain(order.iter().map(|order| &order.by));
         let is_grouped = !group.is_empty()
             || outputs().any(has_aggregate)
@@ -273,7 +280,18 @@ impl Lower<'_> {
         for item in list {
             let (table, options) = match item {
                 UnnamedExpr(expr) => {
-                    items.push((None, self.expr(expr)?));
+                    // PostgreSQL names a cast after its column, and `ORDER BY` then means the cast.
+                    let name = match unnested(expr) {
+                        ast::Expr::Cast { expr, .. } if !self.is_mysql() => match unnested(expr) {
+                            ast::Expr::Identifier(name) => Some(self.stored(name)),
+                            ast::Expr::CompoundIdentifier(parts) => {
+                                parts.last().map(|name| self.stored(name))
+                            }
+                            _ => None,
+                        },
+                        _ => None,
+                    };
+                    items.push((name, self.expr(expr)?));
                     continue;
                 }
                 ExprWithAlias { expr, alias } => {
@@ -314,7 +332,7 @@ impl Lower<'_> {
 
     /// Lowers a key of `GROUP BY` or `ORDER BY`, which may be an item's position or alias.
     fn expr_or_item(&mut self, key: &ast::Expr, items: &[Item]) -> Read<Typed> {
-        let item = match key {
+        let item = match unnested(key) {
             ast::Expr::Value(_) => match items.get(self.count(key)?.wrapping_sub(1)) {
                 None => return unmodelled(format!("BY {key}")),
                 item => item,

@@ -173,7 +173,7 @@ impl Failure {
             ),
             Fault::UnsignedOverflow => ("1690", "BIGINT UNSIGNED value is out of range"),
             Fault::Overflow => {
-                either(("22003", "integer out of range"), ("1690", "BIGINT value is out of range"))
+                either(("22003", "{} out of range"), ("1690", "BIGINT value is out of range"))
             }
             Fault::NotUuid => ("22P02", "invalid input syntax for type uuid"),
             Fault::TooLong => either(

@@ -27,13 +27,19 @@ pub(super) fn fitted(number: Decimal, width: Width) -> Attempt<Decimal> {
         _ if fits => Ok(number),
         Width::Unsigned => fail(Fault::UnsignedOverflow, ""),
         Width::Double => Err(Refusal::unmodelled(&format!("{number}::DOUBLE PRECISION")).into()),
-        _ => fail(Fault::Overflow, ""),
+        Width::SmallInt => fail(Fault::Overflow, "smallint"),
+        Width::Int => fail(Fault::Overflow, "integer"),
+        Width::BigInt => fail(Fault::Overflow, "bigint"),
     }
 }
 
 pub(super) fn calculated(engine: Engine, op: &Op, a: Decimal, b: Decimal) -> Attempt<Decimal> {
     if b.units == 0 && matches!(op, Op::Div | Op::IntDiv | Op::Rem) {
-        return Err(Refusal::unmodelled(&format!("{a} / 0")).into());
+        return Err(Stop::Refuse(Refusal::new(
+            "This divides {} by zero, which is not modelled. Test the divisor first.",
+            "这里把 {} 除以零，模型不支持。请先判断除数。",
+            &[&a.to_string()],
+        )));
     }
     let scale = if *op == Op::Mul { a.scale + b.scale } else { a.scale.max(b.scale) };
     let aligned = |combine: fn(i128, i128) -> Option<i128>| {

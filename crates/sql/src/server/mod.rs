@@ -8,6 +8,7 @@ mod answer;
 mod arithmetic;
 mod choice;
 mod clock;
+mod convert;
 mod evaluate;
 mod ids;
 mod innodb;

@@ -3,6 +3,7 @@
 use super::Counter;
 use super::answer::{Answer, Fault};
 use super::evaluate::check_case;
+use super::plan::choose;
 use super::rows::{Row, overlaid};
 use super::run::{Attempt, Run, Stop, fail};
 use super::select::{Purpose, Scan, seen_columns};
@@ -149,6 +150,9 @@ impl Run<'_> {
         // A subquery in SET runs for the first row: in PostgreSQL before its lock, in InnoDB after.
         let binds_early = self.is_postgres() && self.has_match(table, filter)?;
         let early = binds_early.then(|| self.bind_set(&change.set)).transpose()?;
+        if let Some(set) = &early {
+            self.refuse_shifted_keys(table, filter, set)?;
+        }
         let (purpose, mut set) =
             (Purpose::Write(early.as_ref().unwrap_or(&change.set)), early.clone());
         let order = &self.bind_order(&change.order, &[])?;
@@ -175,6 +179,52 @@ impl Run<'_> {
         let mut shown = if self.is_postgres() { done.clone() } else { matched };
         self.arrange(&mut shown, &ranks, kept, scan.taking(false))?;
         self.report(&change.returning, &done, &shown)
+    }
+
+    /// Refuses an update of several rows whose unique values collide in some orders only. PostgreSQL checks row by row.
+    fn refuse_shifted_keys(
+        &mut self,
+        table: usize,
+        filter: &Expr,
+        set: &[(usize, Expr)],
+    ) -> Attempt<()> {
+        let (schema, own) = (self.schema, &self.schema.tables[table]);
+        let is_set = |nth: &usize| {
+            own.indexes[*nth].is_unique
+                && set.iter().any(|(column, _)| own.indexes[*nth].depends_on(*column))
+        };
+        let indexes: Vec<usize> = (1..own.indexes.len()).filter(is_set).collect();
+        if indexes.is_empty() || choose(own, filter).is_one_key() {
+            return Ok(());
+        }
+        let is_shifted = self.once(|run| {
+            let rows = run.visible(table);
+            let rows = run.matching(rows, filter)?;
+            // A row that fails for another reason does so in the scan.
+            let changes: Vec<_> = rows
+                .iter()
+                .filter_map(|old| Some((old, run.assigned(table, old, set, &[]).ok()?)))
+                .collect();
+            Ok(indexes.iter().any(|&index| {
+                let key = |row: &[Datum]| schema.indexed(table, index, row);
+                let moves: Vec<_> = changes
+                    .iter()
+                    .map(|(old, new)| (key(old), key(new)))
+                    .filter(|(old, new)| old != new)
+                    .collect();
+                moves.iter().any(|(_, new)| {
+                    !new.contains(&Datum::Null) && moves.iter().any(|(old, _)| old == new)
+                })
+            }))
+        })?;
+        if !is_shifted {
+            return Ok(());
+        }
+        Err(Stop::Refuse(Refusal::new(
+            "This UPDATE changes a unique value in several rows, and their order decides whether it fails. Update one row at a time.",
+            "这条 UPDATE 修改了多行的唯一键值，是否报错取决于各行的处理顺序。请每次只更新一行。",
+            &[],
+        )))
     }
 
     /// Answers with the number of rows that are `done`, or with what `returning` makes of those that are `shown`.

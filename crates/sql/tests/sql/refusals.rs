@@ -121,7 +121,7 @@ fn results_that_the_model_cannot_know() {
         SELECT DATE(NOW() + INTERVAL '1' HOUR) = CURRENT_DATE => depends on the clock
         SELECT NOW() + INTERVAL '1' MONTH > NOW() + INTERVAL '29' DAY => depends on the clock
         SELECT NOW() + INTERVAL '9000' YEAR => not modelled
-        SELECT v / 0 FROM t => / 0
+        SELECT v / 0 FROM t => divides 100 by zero
         SELECT 99999999999999999999999 * 99999999999999999999999 => too large",
     );
     check(&[Postgres], "SELECT gen_random_uuid() < gen_random_uuid() => UUID()");

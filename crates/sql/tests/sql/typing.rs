@@ -113,6 +113,7 @@ fn like_follows_the_collation_and_nulls_go_where_they_are_told() {
         r"
         SELECT COUNT(*) FROM orders WHERE note LIKE 'INV_%' => 1 | 2
         SELECT id FROM orders WHERE note LIKE '%\_%' => 1
+        SELECT id FROM orders WHERE note LIKE CONCAT('%', id) => 1
         SELECT id FROM orders WHERE note NOT LIKE '%!_%' ESCAPE '!' => 2",
     );
     check(
@@ -190,4 +191,103 @@ fn one_engines_spelling_leaves_the_other_out() {
             "{value}"
         );
     }
+}
+
+#[test]
+fn order_by_means_a_column_of_the_result_where_postgresql_does() {
+    check(&[Postgres], ORDERS, "
+        SELECT cents FROM orders ORDER BY (1), id LIMIT 1 => 1
+        UPDATE orders SET cents = 4 WHERE id > 1; SELECT cents::text FROM orders ORDER BY cents LIMIT 1 => '3000000'");
+}
+
+#[test]
+fn what_postgresql_reads_otherwise_is_refused() {
+    check_refused(
+        &[Postgres],
+        "
+        SELECT cents # 1 FROM orders => cannot be read at `#`
+        SELECT cents /* a /* b */ + 1 -- */ => nests comments
+        SELECT 1 FROM orders WHERE cents!=-5 => cannot be read at `!=-`
+        SELECT 1 FROM orders WHERE 1 < id < TRUE => cannot be read
+        INSERT INTO orders (id) SELECT DISTINCT '7' => TEXT does not become INTEGER
+        SELECT NULL >= cents * 750 FROM orders => may or may not compute it",
+    );
+    for setting in [
+        "TIME ZONE 'Asia/Tokyo'",
+        "standard_conforming_strings = off",
+        "transform_null_equals = on",
+    ] {
+        assert_refused(
+            Postgres,
+            &format!("SET {setting};\n{}", file_with("UPDATE t SET v = 1")),
+            1,
+            "SET",
+        );
+    }
+}
+
+#[test]
+fn a_shift_of_unique_values_is_refused_in_either_direction() {
+    let setup = "CREATE TABLE line (id INT PRIMARY KEY, place INT UNIQUE); INSERT INTO line VALUES (1, 1), (2, 2)";
+    let answer = |by| {
+        Console::new(Postgres, Level::ReadCommitted, setup)
+            .say(A, &format!("UPDATE line SET place = place + {by}"))
+    };
+    assert!(
+        answer(1).contains("their order decides") && answer(-1).contains("their order decides")
+    );
+    assert_eq!(answer(2), "UPDATE 2");
+}
+
+/// Writes a file that calls a function of PL/pgSQL with 80.
+fn with_function(body: &str) -> String {
+    format!(
+        "CREATE TABLE t (id INT PRIMARY KEY, v INT); INSERT INTO t VALUES (1, 100);
+        CREATE FUNCTION debit(n INT) RETURNS void LANGUAGE plpgsql AS $$ BEGIN UPDATE t SET v = v - n; END $$;
+        CREATE FUNCTION pay(amount INT) RETURNS void LANGUAGE plpgsql AS $$ {body} END $$;
+        -- run: pay(80)"
+    )
+}
+
+#[test]
+fn what_pl_pgsql_rejects_is_refused() {
+    for (body, words) in [
+        ("BEGIN SELECT 1 FROM t FOR UPDATE; PERFORM debit(amount);", "no destination"),
+        ("BEGIN SELECT pg_advisory_xact_lock(1);", "no destination"),
+        ("BEGIN UPDATE t SET v = 0 RETURNING v;", "no destination"),
+        ("DECLARE fee CONSTANT INT := 1; BEGIN fee := 2; PERFORM debit(fee);", "CONSTANT"),
+    ] {
+        assert_refused(Postgres, &with_function(body), 3, words);
+    }
+    let wide = with_function("DECLARE n BIGINT := amount; BEGIN PERFORM debit(n);");
+    assert_refused(Postgres, &wide, 2, "BIGINT does not become INTEGER");
+    let right = with_function(
+        "DECLARE fee CONSTANT INT := 1; BEGIN PERFORM 1 FROM t FOR UPDATE; PERFORM debit(amount + fee);",
+    );
+    read(&right, Postgres).unwrap();
+    assert_refused(
+        Postgres,
+        &right.replace("pay(80)", "pay(19.99)"),
+        3,
+        "DECIMAL does not become INTEGER",
+    );
+}
+
+#[test]
+fn a_column_that_the_server_fills_is_computed_or_refused_where_it_counts() {
+    let stamped = "CREATE TABLE t (id INT PRIMARY KEY, v INT, twice INT); INSERT INTO t VALUES (1, 50, 100);
+        CREATE FUNCTION fill() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN NEW.twice := NEW.v * 2; RETURN NEW; END $$;
+        CREATE TRIGGER fill BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION fill();
+        -- transaction: add
+        UPDATE t SET v = v + 1;\n";
+    let ruled =
+        read(&format!("{stamped}-- never: large\nSELECT id FROM t WHERE twice > 100"), Postgres);
+    assert_eq!(verdict(&ruled.unwrap(), Level::ReadCommitted, 100).unwrap(), "large");
+    let report = format!("{stamped}-- transaction: report\nSELECT twice FROM t;");
+    assert_refused(Postgres, &report, 7, "returns `t.twice`");
+
+    let domain = "CREATE DOMAIN email AS TEXT NOT NULL; CREATE TABLE users (id INT, mail email);
+        -- transaction: add
+        INSERT INTO users (id) VALUES (1);";
+    assert_refused(Postgres, domain, 1, "`users.mail`");
 }

@@ -8,6 +8,7 @@ mod resolve;
 mod table;
 
 pub(super) use literal::{number_kind, time};
+pub(super) use resolve::{lacking, open_type};
 pub(super) use table::Context;
 pub use table::{Operation, operations};
 pub(super) use table::{form_of, only_owner, value_of};

@@ -20,8 +20,21 @@ pub(in crate::parse) struct Resolved {
     pub gives: Kind,
 }
 
+/// Refuses a constant whose type nothing settles, or which the servers settle in ways that are not modelled.
+pub(in crate::parse) fn open_type() -> Refusal {
+    Refusal::new(
+        "the type of a quoted text or a NULL is not clear. Write a number without quotes, or add a CAST.",
+        "无法确定带引号的文本或 NULL 的类型。数字请不要加引号，其他值请加上 CAST。",
+        &[],
+    )
+    .because(Cause::UnquotedTypes)
+}
+
 /// Refuses kinds that no row takes. `needed` is the kind that a conversion was to give.
-fn lacking(kinds: &[Kind], needed: Option<Kind>) -> Refusal {
+pub(in crate::parse) fn lacking(kinds: &[Kind], needed: Option<Kind>) -> Refusal {
+    if needed.is_none() && kinds.iter().all(|kind| kind.is_open()) {
+        return open_type();
+    }
     let has = |test: fn(Kind) -> bool| kinds.iter().copied().chain(needed).any(test);
     let mut names: Vec<&str> = kinds.iter().map(|kind| kind.name()).collect();
     names.dedup();
@@ -36,7 +49,9 @@ fn lacking(kinds: &[Kind], needed: Option<Kind>) -> Refusal {
     };
     let [step_en, step_zh] = if has(|kind| kind == Kind::Opaque) {
         ["Use a column of a plain type.", "请改用基本类型的列。"]
-    } else if has(Kind::is_time) && has(Kind::is_number) {
+    } else if has(Kind::is_time)
+        && (has(Kind::is_number) || kinds.len() > 1 && kinds.iter().all(|kind| kind.is_time()))
+    {
         [
             "A time can only be moved by an interval, as in `NOW() - INTERVAL '5' MINUTE`.",
             "时间只能加减 INTERVAL，例如 `NOW() - INTERVAL '5' MINUTE`。",

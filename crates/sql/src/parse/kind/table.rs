@@ -142,12 +142,12 @@ const CALLS: &[Rows] = &[
 
     rows(POSTGRES, JOIN, (&[Text, T], Text), &[Text, DECIMAL, Uuid, ENUM]),
     rows(POSTGRES, JOIN, (&[T, Text], Text), &[DECIMAL, Uuid, ENUM]),
-    // These two see the spaces that pad a CHAR.
+    // CONCAT and LIKE see the spaces that pad a CHAR.
     rows(POSTGRES, &[("concat(#)", Refused)], (&[Char], Text), ONCE),
-    rows(POSTGRES, &[("# LIKE #", Refused)], (&[Char, Text], Bool), ONCE),
     rows(POSTGRES, &[("concat(#)", Same)], (&[T], Text), &[Text, DECIMAL, Uuid, ENUM]),
     rows(MYSQL, &[("concat(#)", Same)], (&[T], Text), &[Text, DECIMAL]),
     rows(POSTGRES, &[("# LIKE #", Apply(Op::Like(Some('\\'))))], (&[Text, Text], Bool), ONCE),
+    rows(POSTGRES, &[("# LIKE #", Refused)], (&[Char, Text], Bool), ONCE),
     rows(MYSQL, &[("# LIKE #", Apply(Op::Like(Some('\\'))))], (&[Text, Text], BigInt), ONCE),
     rows(BOTH, &[("lower(#)", Apply(Op::Lower)), ("upper(#)", Apply(Op::Upper))], (&[Text], Text), ONCE),
     rows(POSTGRES, &[("char_length(#)", Apply(Op::Length)), ("length(#)", Apply(Op::Length))], (&[Text], Int), ONCE),

@@ -1,7 +1,7 @@
 //! Lowers a routine's body to the steps of one call.
 
 use super::super::findings::Findings;
-use super::super::kind::Typed;
+use super::super::kind::{self, Kind, Typed};
 use super::super::lexer::{Lexeme, ROW_COUNT_NAME, spelled};
 use super::super::lower::Names;
 use super::super::tree::{
@@ -212,12 +212,17 @@ impl<'b> Builder<'b> {
         self.land(&[miss]);
     }
 
+    /// Lets an application's whole number fit a parameter of any integer type, as its driver does.
+    pub(super) fn as_sent(&self, (value, kind): Typed) -> Typed {
+        (value, if kind.is_integer() && self.is_postgres() { Kind::SmallInt } else { kind })
+    }
+
     /// Computes the argument of a `-- run:` line, if the routine needs it.
     fn constant(&mut self, parameter: &Parameter, value: Phrase) -> Read<Option<Typed>> {
         if !parameter.is_input {
             return Ok(None);
         } else if self.needed.has(&parameter.name) {
-            return self.computed(value).map(Some);
+            return self.computed(value).map(|value| Some(self.as_sent(value)));
         }
         TypeFamily::check_constant(
             value,
@@ -278,6 +283,17 @@ impl<'b> Builder<'b> {
         self.declare_plain(name, parameter.of_type)?;
         let Some(value) = value else { return Ok(()) };
         let slot = self.target(name)?;
+        // PostgreSQL finds no routine for an argument that needs more than an implicit cast.
+        if self.is_postgres() && self.variables[slot].of_type.is_some() {
+            let passed = self.schema.coerced(
+                value.clone(),
+                self.names.variables[slot].1,
+                kind::Context::Operand,
+            );
+            passed.map_err(|refusal| {
+                refusal.within(format_args!("{}(… {name} …)", self.header.name))
+            })?;
+        }
         let changes = statements.iter().any(|statement| match statement {
             Statement::Assign(target, _) => target == name,
             Statement::Sql(query) if begins(&query.sql, "CALL") => {

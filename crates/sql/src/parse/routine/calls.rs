@@ -375,7 +375,8 @@ impl<'b> Builder<'b> {
             arguments.push(if !parameter.is_input {
                 None
             } else if needed.has(&parameter.name) || header.is_strict {
-                Some(self.value_apart(value)?)
+                let value = self.value_apart(value)?;
+                Some(if self.is_client() { self.as_sent(value) } else { value })
             } else {
                 self.output(value).map(|()| None)?
             });

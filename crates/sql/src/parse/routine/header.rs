@@ -8,6 +8,7 @@ use super::phrase::{
     Phrase, begins, cut, eat, expect, is_any, lexed, list, mentions, name_of, path, unexpected,
     until, written,
 };
+use super::rejected;
 use super::syntax::{self, Body};
 use super::{Read, refuse, unmodelled};
 
@@ -248,7 +249,11 @@ impl<'l> Header<'l> {
             _ if eat(&mut lexemes, "variable_conflict use_column") => Clash::Column,
             Language::PlPgSql => Clash::Error,
         };
-        Ok((clash, syntax::read(lexemes, engine)?))
+        let body = syntax::read(lexemes, engine)?;
+        if self.language == Language::PlPgSql {
+            rejected::check(lexemes, &body)?;
+        }
+        Ok((clash, body))
     }
 
     pub(super) fn outputs(&self) -> impl Iterator<Item = &str> {

@@ -15,6 +15,7 @@ mod loops;
 mod nesting;
 mod phrase;
 mod reach;
+mod rejected;
 mod results;
 mod sql;
 mod sums;
@@ -158,6 +159,8 @@ impl<'l> Routines<'l> {
                 taken.push(name);
             }
         }
+        // A trigger has to run if only a `never` query reads what it sets.
+        transactions.extend(of(Section::Never).flat_map(|part| lexer::statements(part.body)));
         routines.reach(&transactions)?;
         let inner = routines.inner().flat_map(|routine| &routine.header.body);
         routines.user_variables =

@@ -45,6 +45,8 @@ pub(super) struct Query {
     pub is_strict: bool,
     /// Whether the `INTO` stands for `@name := …`.
     pub keeps_last_row: bool,
+    /// Whether the body has `PERFORM` or `DO` in place of its `SELECT`.
+    pub is_performed: bool,
     /// Whether its rows are those of the function.
     pub is_returned: bool,
 }
@@ -323,7 +325,8 @@ fn simple(sentence: Phrase, engine: Engine) -> Read<Vec<Statement>> {
     } else if eat(&mut rest, "RETURN") {
         vec![Statement::Return(rest.to_vec())]
     } else if eat(&mut rest, if is_mysql { "DO" } else { "PERFORM" }) {
-        vec![query(&written("SELECT {}", &[rest], line))?]
+        let sql = written("SELECT {}", &[rest], line);
+        vec![Statement::Sql(Query { sql, is_performed: true, ..Query::default() })]
     } else if eat(&mut rest, "GET") {
         _ = eat(&mut rest, "CURRENT") || eat(&mut rest, "STACKED");
         expect(&mut rest, "DIAGNOSTICS")?;
@@ -358,5 +361,5 @@ fn query(sentence: Phrase) -> Read<Statement> {
     let mut rest = &sentence[into + 1..];
     let (is_strict, names) = (eat(&mut rest, "STRICT"), targets(&mut rest)?);
     let (sql, keeps_last_row) = ([&sentence[..into], rest].concat(), sentence[into].is_implied);
-    Ok(Statement::Sql(Query { sql, into: names, is_strict, keeps_last_row, is_returned: false }))
+    Ok(Statement::Sql(Query { sql, into: names, is_strict, keeps_last_row, ..Query::default() }))
 }

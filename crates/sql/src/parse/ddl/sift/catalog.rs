@@ -22,7 +22,8 @@ const OBJECTS: &str = "TABLE|INDEX|SEQUENCE|TYPE|DOMAIN|VIEW|FUNCTION|PROCEDURE|
 const BEFORE_OBJECT: &str = "OR REPLACE|UNIQUE|UNLOGGED|TEMP|TEMPORARY|GLOBAL|LOCAL|MATERIALIZED|RECURSIVE|CONSTRAINT|\
     FULLTEXT|SPATIAL|FOREIGN|DEFINER|ALGORITHM|SQL SECURITY|CAST|OPERATOR|TRANSFORM|SUBSCRIPTION|ACCESS METHOD";
 /// Parts of the settings that are meant for the transactions, or that change what the setup stores.
-const WEIGHTY: [&str; 7] = [
+const WEIGHTY: [&str; 8] = [
+    "transform_null_equals",
     "isolation",
     "transaction_read_only",
     "auto_increment",
@@ -99,6 +100,17 @@ fn swallowed(statement: &[Lexeme]) -> Option<&[Lexeme]> {
     } else {
         later.find(|rest| rest[0].class == Class::Word && (begins(rest, STARTS) || is_update(rest)))
     }
+}
+
+/// Tells whether a setting changes what quoted text means: a zone other than UTC, or backslashes in PostgreSQL.
+fn changes_literals(setting: &[Lexeme]) -> bool {
+    let Some(value) = setting.last() else { return false };
+    let is_among =
+        |values: &str| values.split(' ').any(|known| value.text.eq_ignore_ascii_case(known));
+    let is_utc =
+        value.class == Class::Variable || is_among("UTC Etc/UTC GMT +00:00 0 DEFAULT LOCAL");
+    has(setting, "TIME ZONE|timezone|time_zone") && !is_utc
+        || has(setting, "standard_conforming_strings") && is_among("off false 0")
 }
 
 impl<'l> Catalog<'l> {
@@ -181,6 +193,7 @@ impl<'l> Catalog<'l> {
         if is_setting
             && !matches!(after(statement, "SET default_storage_engine = InnoDB"), Some([]))
             && (WEIGHTY.into_iter().any(says)
+                || changes_literals(statement)
                 || (says("global") || says("persist")) && !says("gtid_purged"))
         {
             return None;
