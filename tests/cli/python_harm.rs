@@ -78,6 +78,20 @@ fn a_fault_that_does_harm_before_a_gap_is_found_and_mapped() {
 }
 
 #[test]
+fn a_transfer_that_is_booked_twice_before_a_gap_fails_its_check() {
+    let with_long_ids = |harm: &str| {
+        let text = format!(
+            "def transfer(id):\n    north.debit(key=id)\n    if id > 1000:\n        {harm}\n        \
+             north.refund()\n    south.credit(key=id)\n    return True\n"
+        );
+        saved("long-ids.py", &text)
+    };
+    let twice = with_long_ids("north.debit(key=-id)");
+    assert_answers(&["explore", &twice], 1, "booked it twice before line 5");
+    assert_answers(&["explore", &with_long_ids("pass")], 2, "Cannot tell: line 5");
+}
+
+#[test]
 fn an_async_context_manager_gets_its_verdict() {
     let file = "tests/data/faults/single/05-async-with-a-lock.py";
     assert_answers(&["explore", file], 1, "Line 21 charges without an idempotency key");
