@@ -16,6 +16,7 @@ pub mod survey;
 pub mod terms;
 pub mod transcript;
 pub mod trials;
+mod warnings;
 pub mod what_if;
 pub mod why;
 
