@@ -168,6 +168,27 @@ fn a_rule_must_select_a_row_that_is_inserted_also_through_a_join() {
     assert!(tests(computed, "SELECT * FROM alarms WHERE total = 250"));
 }
 
+#[test]
+fn a_routines_argument_is_fixed_and_what_a_trigger_sets_is_not() {
+    let open = "CREATE FUNCTION enrol(n int, k text) RETURNS void LANGUAGE sql AS $$
+          INSERT INTO accounts VALUES (n, k, 0) $$;
+        -- run: enrol(3, 'shop')
+        -- run: enrol(4, 'shop')
+        -- never: two
+        SELECT COUNT(*) FROM accounts WHERE kind = 'bank' HAVING COUNT(*) > 1;";
+    assert_eq!(answer(open, READ_COMMITTED), "not_tested untested_rule");
+    let flagged = format!(
+        "CREATE FUNCTION flag() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+          IF NEW.balance < 0 THEN NEW.kind := 'debt'; END IF; RETURN NEW; END $$;
+        CREATE TRIGGER flag BEFORE UPDATE ON accounts FOR EACH ROW EXECUTE FUNCTION flag();
+        -- transaction: go
+        {BUMP}
+        -- never: debt
+        SELECT * FROM accounts WHERE kind = 'debt' AND balance < 0;"
+    );
+    assert_eq!(answer(&flagged, READ_COMMITTED), "safe");
+}
+
 const MOVE: &str = "
     -- transaction: move
     BEGIN;
@@ -291,6 +312,22 @@ fn a_handler_that_tells_the_caller_still_asks_for_a_retry() {
         format!("{tries} RAISE EXCEPTION 'busy';"),
     ] {
         assert_eq!(twice("boolean", &body), "safe_retry", "{body}");
+    }
+}
+
+#[test]
+fn a_report_that_the_calling_function_discards_tells_nobody() {
+    for (call, expected) in
+        [("PERFORM bump(); RETURN true;", "broken"), ("RETURN bump();", "safe_retry")]
+    {
+        let sql = format!(
+            "CREATE FUNCTION bump() RETURNS boolean LANGUAGE plpgsql AS $$ BEGIN
+              {BUMP} RETURN true; EXCEPTION WHEN serialization_failure THEN RETURN false; END $$;
+            CREATE FUNCTION go() RETURNS boolean LANGUAGE plpgsql AS $$ BEGIN {call} END $$;
+            -- run: go()
+            -- run: go()"
+        );
+        assert_eq!(answer(&sql, REPEATABLE_READ), expected, "{call}");
     }
 }
 

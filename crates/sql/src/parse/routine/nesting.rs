@@ -22,6 +22,8 @@ pub(super) struct Context {
     /// Whether the statement at hand has had its [`Step::Enter`].
     pub has_entered: bool,
     pub is_in_loop: bool,
+    /// Whether a `PERFORM` discards what the code returns.
+    pub is_discarded: bool,
     /// The tables of the statements whose triggers are running.
     pub busy: Vec<usize>,
     pub runs_as_owner: bool,

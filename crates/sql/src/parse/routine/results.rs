@@ -116,6 +116,14 @@ impl Builder<'_> {
         self.keeps_results() && query.into.is_empty() && (query.is_returned || is_sent)
     }
 
+    /// Tells whether a statement calls functions for their effects alone, as `PERFORM` does.
+    pub(super) fn discards(&self, query: &Query) -> bool {
+        self.header.language == Language::PlPgSql
+            && query.bare_items().is_some()
+            && query.into.is_empty()
+            && !query.is_returned
+    }
+
     /// Hands over the value of `RETURN`, or the `OUT` parameters.
     pub(super) fn return_variables(&mut self) -> Read<()> {
         let mut values = Vec::new();
@@ -131,6 +139,7 @@ impl Builder<'_> {
     /// Marks a statement that shapes what the caller gets.
     pub(super) fn note_report(&mut self, statement: &Statement) {
         if self.row.is_none()
+            && !self.context.is_discarded
             && let Some(text) = self.reported.text(statement)
             && self.commands(0).any(Command::catches_contention)
         {

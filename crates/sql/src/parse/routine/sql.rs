@@ -222,11 +222,14 @@ impl<'b> Builder<'b> {
         if query.is_returned && query.into.is_empty() && self.needed.has(HAS_ROW) {
             return self.keep_returned(query);
         }
-        self.with_calls(
-            &query.sql,
-            !query.into.is_empty() || self.returns(query),
-            |builder, sql| builder.plain_query(&Query { sql: sql.to_vec(), ..query.clone() }),
-        )
+        let was_discarded = self.context.is_discarded;
+        self.context.is_discarded |= self.discards(query);
+        let keeps = !query.into.is_empty() || self.returns(query);
+        let lowered = self.with_calls(&query.sql, keeps, |builder, sql| {
+            builder.plain_query(&Query { sql: sql.to_vec(), ..query.clone() })
+        });
+        self.context.is_discarded = was_discarded;
+        lowered
     }
 
     /// Lowers a statement that calls no routine.
