@@ -63,9 +63,11 @@ fn a_safe_answer_names_the_check_that_its_values_never_turn() {
         IF free < wanted THEN RETURN; END IF;
         UPDATE shows SET seats = seats - wanted WHERE id = 7;",
     );
-    for (one, other, is_named) in [(1, 1, true), (1, 99, true), (20, 20, false)] {
+    for (one, other, is_named) in
+        [(1, "(1)", true), (1, "(99) declined", true), (20, "(20)", false)]
+    {
         let (code, told) =
-            answer("check", &format!("{booking}-- run: book({one})\n-- run: book({other})"));
+            answer("check", &format!("{booking}-- run: book({one})\n-- run: book{other}"));
         assert_eq!(code, Some(0), "{told}");
         assert!(told.contains("holds for these rows and these calls’ values"), "{told}");
         assert_eq!(told.contains("Line 5: a check goes the same way"), is_named, "{told}");

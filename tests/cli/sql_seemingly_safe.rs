@@ -85,6 +85,7 @@ fn an_upsert_that_changes_nothing_looks_like_an_insert_to_such_a_driver() {
 fn both_counts_are_tried_when_a_fault_repeats_a_call() {
     let sql = with_body("UPDATE t SET v = 1 WHERE id = :n; IF ROW_COUNT() = 1 THEN INSERT INTO log VALUES (:n); END IF;")
         .replace("n INT PRIMARY KEY", "n INT")
+        .replace("go(2)", "go(2) declined")
         .replace("BEGIN; INSERT INTO log VALUES (:n);", "BEGIN;")
         .replace("* FROM t WHERE v < 0", "COUNT(*) FROM log HAVING COUNT(*) > 1");
     assert_eq!(in_mysql("repeated.sql", &sql, &[]), "safe");

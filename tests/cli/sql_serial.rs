@@ -35,7 +35,10 @@ fn anomalies(name: &str, sql: &str) -> String {
 
 #[test]
 fn where_the_rules_decide_alone_what_they_miss_stands_beside_the_verdict() {
-    for sql in [LOST_UPDATE, NEVER_TYPO] {
+    for (sql, code, label, names) in [
+        (LOST_UPDATE, 0, "rule holds, not serializable", ["holds", "safe"]),
+        (NEVER_TYPO, 2, "rows that “overdraft” does not select", ["not_tested"; 2]),
+    ] {
         assert_eq!(anomalies("missed", sql), "!.. !!.");
         let explore = |more: &[&str]| {
             with_file(
@@ -46,11 +49,11 @@ fn where_the_rules_decide_alone_what_they_miss_stands_beside_the_verdict() {
             )
         };
         let (text, report) = (explore(&[]), json(&explore(&["--json"])));
-        assert_eq!(text.status.code(), Some(0));
-        assert!(stdout(&text).contains("rule holds, not serializable"), "{}", stdout(&text));
+        assert_eq!(text.status.code(), Some(code));
+        assert!(stdout(&text).contains(label), "{}", stdout(&text));
         assert!(!stdout(&text).contains("Safe"));
         let cell = &report["cells"][0];
-        assert_eq!([&report["verdict"], &cell["verdict"]], ["holds", "safe"]);
+        assert_eq!([&report["verdict"], &cell["verdict"]], names);
         let played = run_script(&[], cell["anomaly"]["script"].as_str().unwrap().as_bytes());
         assert!(stdout(&played).contains(cell["anomaly"]["text"].as_str().unwrap()));
         assert_eq!(explore(&["--set", "serial-check=always"]).status.code(), Some(1));
@@ -117,9 +120,9 @@ fn skip_locked_may_pass_over_the_job_of_a_call_that_rolls_back() {
         IF :worker = 9 THEN ROLLBACK; RETURN; END IF;
         COMMIT;
         -- run: work(1)
-        -- run: work(9)";
+        -- run: work(9) declined";
     assert_eq!(anomalies("skip", sql), "... ...");
-    let unlocked_at_once = sql.replace("work(9)", "work(2)").replace("BEGIN;", "");
+    let unlocked_at_once = sql.replace("work(9) declined", "work(2)").replace("BEGIN;", "");
     assert_eq!(anomalies("skip", &unlocked_at_once), "!!! !!!");
 }
 
