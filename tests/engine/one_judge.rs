@@ -6,8 +6,7 @@ use faultline_engine::explore::{
     tries_any_time,
 };
 use faultline_engine::{Script, Timeline};
-use faultline_kernel::Delivery;
-use faultline_kernel::Protocol;
+use faultline_kernel::{Delivery, Protocol};
 use faultline_protocols::ledger::Law;
 use faultline_tiers::sweep;
 
@@ -162,13 +161,14 @@ fn with_slow_wires(from: &Timeline) -> Vec<String> {
 #[test]
 #[ignore = "thorough"]
 fn the_search_breaks_every_safety_law_that_a_scripted_slow_wire_breaks() {
-    let mut missed = Vec::new();
+    let (mut missed, mut compared) = (Vec::new(), 0);
     for setup in sweep(catalog::all()).flat_map(variants) {
         let (from, mut laws) = (at_the_start(&setup, Bounds::timed(1).way), Vec::new());
         for text in with_slow_wires(&from) {
             for law in broken_in(&text) {
                 if !law.is_of_the_end && !laws.contains(&law) {
                     laws.push(law);
+                    compared += 1;
                     missed.extend(
                         breach(&setup, one(Fault::Delay), law)
                             .is_none()
@@ -178,5 +178,5 @@ fn the_search_breaks_every_safety_law_that_a_scripted_slow_wire_breaks() {
             }
         }
     }
-    assert!(missed.is_empty(), "{}", missed.join("\n\n"));
+    assert!(missed.is_empty() && compared > 0, "{}", missed.join("\n\n"));
 }
