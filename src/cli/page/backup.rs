@@ -20,7 +20,7 @@ use super::store::is_recent;
 use crate::class::screen::ANOTHER_CLASS;
 use crate::cli::complain;
 
-/// The maximum size of a backup. A full room adds about 60 KB with each question.
+/// The maximum size of a backup. A full room adds a few dozen KB with each question.
 const MOST_BYTES: usize = 16 << 20;
 
 /// A class without its secret, which a browser must not store for longer than its tab lives.
