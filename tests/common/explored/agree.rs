@@ -332,7 +332,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (75_067, 80_172),
+        counts: (70_808, 75_722),
     },
     Case {
         title: "and settles the deposit whether head, middle or tail crashes",

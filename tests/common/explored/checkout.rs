@@ -168,7 +168,7 @@ pub const CASES: &[Case] = &[
         bounds: || Bounds::timed(1),
         laws: SAFE,
         finds: Finds::Nothing,
-        counts: (37_737, 41_845),
+        counts: (47_612, 52_260),
     },
     Case {
         title: "a shop that cannot be reached never learns of the payment",

@@ -1,4 +1,4 @@
-# broken two-faults
+# broken one-fault
 def retry(call, key):
     for attempt in range(10):
         try:

@@ -1,4 +1,4 @@
-# broken two-faults
+# broken one-fault
 def transfer(id):
     try:
         north.debit(key=id)

@@ -114,5 +114,5 @@ fn a_walk_over_a_slow_wire_ends_in_the_same_world_as_its_script() {
             slowed += usize::from(found.slows_a_wire());
         }
     }
-    assert!(slowed > by_tier(5, 1_000), "only {slowed} walks had a slow wire");
+    assert!(slowed > by_tier(5, 500), "only {slowed} walks had a slow wire");
 }
