@@ -190,8 +190,10 @@ pub(in crate::parse) enum Context {
 use Context::{Assignment, Cast, Comparison, Operand};
 
 /// From any of the first kinds to any of the second.
+type Casts = (&'static [Engine], Context, &'static [Kind], &'static [Kind]);
+
 #[rustfmt::skip]
-const CASTS: &[(&[Engine], Context, &[Kind], &[Kind])] = &[
+const CASTS: &[Casts] = &[
     (POSTGRES, Operand, &[Quoted], &[SmallInt, Int, BigInt, DECIMAL, Bool, Char, Text, Uuid, ENUM, Date, Timestamp, TimestampTz, Opaque]),
     (POSTGRES, Operand, &[SmallInt], &[Int]),
     (POSTGRES, Operand, &[SmallInt, Int], &[BigInt]),
