@@ -3,6 +3,7 @@
 use faultline_kernel::text::Short;
 use sqlparser::ast::{self, BinaryOperator as Binary, UnaryOperator as Unary};
 
+use super::concatenation::regrouped;
 use super::formula::OperandShape;
 use super::identifier::in_other_case;
 use super::kind::{Context, Kind, Typed, lacking, number_kind, open_type};
@@ -83,6 +84,7 @@ impl Lower<'_> {
                 }
                 _ => unmodelled(expr),
             },
+            _ if let Some(regrouped) = regrouped(expr) => self.expr(&regrouped),
             ast::Expr::BinaryOp { left, op, right } => self.binary(left, op, right),
             ast::Expr::UnaryOp { op: Unary::Plus, expr } => {
                 let value = self.expr(expr)?;

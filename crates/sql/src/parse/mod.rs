@@ -14,6 +14,7 @@ mod column;
 mod common_tables;
 mod comparison;
 mod compound;
+mod concatenation;
 mod control;
 mod ddl;
 mod default_calls;

@@ -138,6 +138,9 @@ fn what_the_table_lacks_is_refused_in_the_files_words() {
         UPDATE orders SET state = CASE WHEN id = 1 THEN 'new' ELSE 'paid' END => TEXT does not become ENUM
         SELECT 1 FROM orders WHERE code LIKE 'a' => In `code LIKE 'a'`, CHAR
         SELECT COALESCE(cents, 2147483647 + 1) FROM orders => does not fit
+        SELECT note::int FROM orders => Use a value or a column of that type
+        SELECT ROUND(cents) / 2 FROM orders => cast its argument to NUMERIC
+        SELECT 1 FROM orders WHERE seen < '2024-03-01 09:00:00.6' => Write it in whole seconds
         SELECT IFNULL(cents, 0) FROM orders => PostgreSQL has no `ifnull(…, …)`
         SELECT NOW() - INTERVAL 5 DAY => PostgreSQL has no `INTERVAL 5 DAY`");
     check_refused(
@@ -198,6 +201,13 @@ fn order_by_means_a_column_of_the_result_where_postgresql_does() {
     check(&[Postgres], ORDERS, "
         SELECT cents FROM orders ORDER BY (1), id LIMIT 1 => 1
         UPDATE orders SET cents = 4 WHERE id > 1; SELECT cents::text FROM orders ORDER BY cents LIMIT 1 => '3000000'");
+}
+
+#[test]
+fn texts_are_joined_after_their_arithmetic() {
+    check(&[Postgres], ORDERS, "
+        SELECT 'no. ' || id + 1000 FROM orders WHERE id = 1 => 'no. 1001'
+        SELECT id + 1 || ' of ' || id * 3 + 4 * 2 - 1 || '.' FROM orders WHERE id = 2 => '3 of 13.'");
 }
 
 #[test]

@@ -120,6 +120,13 @@ impl Schema {
         let Some((local, offset)) = zoned(text, self.engine) else { return Ok(None) };
         let whole = match local.split_once('.') {
             Some((whole, "0" | "000" | "000000")) if whole.len() == 19 => whole,
+            Some((whole, _)) if time(whole).is_some() => {
+                return refuse(
+                    "'{}' has a fraction of a second, which is not modelled. Write it in whole seconds.",
+                    "'{}' 带有小数秒，模型不支持。请写成整秒。",
+                    &[&Short(text).to_string()],
+                );
+            }
             _ => local,
         };
         let Some(local) = time(whole).map(Datum::Time) else { return Ok(None) };

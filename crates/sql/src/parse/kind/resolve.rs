@@ -61,6 +61,19 @@ pub(in crate::parse) fn lacking(kinds: &[Kind], needed: Option<Kind>) -> Refusal
             "Write a number without quotes, and a time as `CAST('2024-01-31' AS DATE)`.",
             "数字请不要加引号，时间请写成 `CAST('2024-01-31' AS DATE)`。",
         ]
+    } else if needed.is_some() {
+        // The conversion may be a CAST already, and few casts are modelled.
+        ["Use a value or a column of that type.", "请改用该类型的值或列。"]
+    } else if has(|kind| kind == Kind::Double) {
+        [
+            "ROUND of an integer gives a DOUBLE PRECISION: cast its argument to NUMERIC.",
+            "对整数做 ROUND 得到的是 DOUBLE PRECISION：请先把参数转成 NUMERIC。",
+        ]
+    } else if has(|kind| kind == Kind::Bool) {
+        [
+            "Compare a boolean with TRUE or FALSE, or turn it into a value with CASE.",
+            "布尔值请与 TRUE 或 FALSE 比较，或用 CASE 转成需要的值。",
+        ]
     } else {
         ["Use another type, or add a CAST.", "请改用其他类型，或加上 CAST。"]
     };
