@@ -3,9 +3,9 @@
 use faultline_engine::words::Lang;
 use faultline_kernel::services::redis::lua;
 use faultline_protocols::program;
-use faultline_protocols::wallet::{self, Marked};
-use faultline_python::call::write_request;
-use faultline_python::{Paused, Reply};
+use faultline_protocols::wallet;
+use faultline_python_calls::write_request;
+use faultline_python_calls::{Paused, Reply};
 use js_sys::{Function, Reflect, Uint8Array};
 use wasm_bindgen::closure::ScopedClosure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -29,10 +29,13 @@ pub fn connect() {
 }
 
 /// Asks the parser for the markers that a paste lacks, as `Marked::for_page` writes them.
+#[cfg(not(target_arch = "wasm32"))]
 pub fn sql_markers(text: &str, lang: Lang) -> Option<String> {
-    if !cfg!(target_arch = "wasm32") {
-        return Some(Marked::of(text, lang)?.for_page(lang));
-    }
+    Some(faultline_sql_reader::Marked::of(text, lang)?.for_page(lang))
+}
+
+#[cfg(target_arch = "wasm32")]
+pub fn sql_markers(text: &str, lang: Lang) -> Option<String> {
     function(SQL_MARKERS)?
         .call2(&JsValue::NULL, &text.into(), &(lang == Lang::Zh).into())
         .ok()?

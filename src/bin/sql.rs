@@ -2,7 +2,8 @@
 
 use faultline::interpreters::{SQL, SQL_MARKERS};
 use faultline_engine::words::Lang;
-use faultline_sql::{Engine, Marked, Recipe, read};
+use faultline_sql::{Engine, Recipe};
+use faultline_sql_reader::{Marked, read};
 use js_sys::Reflect;
 use wasm_bindgen::prelude::Closure;
 

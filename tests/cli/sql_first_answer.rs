@@ -1,7 +1,7 @@
 //! A newcomer's first answer: examples that compete, and words that claim no more than was tried.
 
 use faultline_engine::words::Lang;
-use faultline_sql::Marked;
+use faultline_sql_reader::Marked;
 
 use super::sql::with_file;
 use crate::common::command::stdout;

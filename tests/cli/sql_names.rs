@@ -1,7 +1,8 @@
 //! Somebody's own SQL is told in its own names, and a paste without markers gets a proposal.
 
 use faultline_engine::words::Lang;
-use faultline_sql::{Engine, Marked, read};
+use faultline_sql::Engine;
+use faultline_sql_reader::{Marked, read};
 
 use super::sql::with_file;
 use crate::common::command::{json, stderr, stdout};

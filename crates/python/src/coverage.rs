@@ -6,8 +6,8 @@ use ruff_python_ast::statement_visitor::{self, StatementVisitor};
 use ruff_python_ast::{CmpOp, Expr, Stmt};
 use ruff_text_size::Ranged;
 
+use crate::Data;
 use crate::Program;
-use crate::call::Data;
 
 /// The part of the program that has run since the last reply.
 #[derive(Default)]

@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use crate::call::{Paused, Reply};
+use crate::{Paused, Reply};
 
 /// In replies.
 const LONGEST_PERIOD: usize = 16;

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::call::{Call, Data, Ending, Paused, Reply};
 use crate::coverage::Coverage;
 use crate::digest::Digest;
 use crate::gaps::Gap;
 use crate::modules::PROGRAM;
 use crate::scopes::Env;
 use crate::value::Value;
+use crate::{Call, Data, Ending, Paused, Reply};
 use crate::{Interpreter, Run, Stop, transfer};
 
 /// What the program calls when it has nothing to do.

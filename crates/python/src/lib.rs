@@ -15,7 +15,6 @@
 mod assignments;
 mod attributes;
 mod builtins;
-pub mod call;
 mod calls;
 mod classes;
 mod collections;
@@ -61,7 +60,7 @@ use std::rc::Rc;
 
 use ruff_text_size::TextRange;
 
-pub use call::{Call, Data, Ending, Paused, Reply};
+pub use faultline_python_calls::{Call, Data, Ending, Paused, Reply};
 use foresight::{Foreseen, Guesses};
 use program::Program;
 use scopes::Env;

@@ -5,7 +5,7 @@
 use ruff_python_ast::Stmt;
 use ruff_text_size::Ranged;
 
-use crate::call::Ending;
+use crate::Ending;
 use crate::gaps::Gap;
 use crate::scopes::Env;
 use crate::value::Value;

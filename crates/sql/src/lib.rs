@@ -1,6 +1,6 @@
 //! PostgreSQL 15 and MySQL 8.4 (InnoDB) as pure state machines, and the files of SQL that run on them.
 //!
-//! [`read`] turns a file into a [`Recipe`]. The recipe starts a [`Server`], and a [`Call`] for each of
+//! The crate `faultline-sql-reader` turns a file into a [`Recipe`]. The recipe starts a [`Server`], and a [`Call`] for each of
 //! its `-- run:` lines. Both are plain values, so a search can copy and compare them. The caller decides
 //! who runs next, who wakes, who is the victim of a deadlock, and which row comes first where SQL leaves that open.
 //!
@@ -9,7 +9,7 @@
 //!   PostgreSQL's read/write dependencies, InnoDB's gap locks, and savepoints.
 //! - `SELECT` with aggregates, `GROUP BY`, `HAVING`, `DISTINCT`, `ORDER BY`, `LIMIT`, subqueries and the
 //!   locking clauses. Ties and `ORDER BY random()` take any row: see `server::choice`. Plain reads may have inner and left joins, and correlated subqueries.
-//! - The operators, functions and casts that [`operations`] lists for each engine, with its types, ranges and rounding.
+//! - The operators, functions and casts that the reader's `operations` lists for each engine, with its types, ranges and rounding.
 //! - `INSERT`, `UPDATE` and `DELETE`, with `RETURNING` and each engine's upserts. MySQL counts the rows
 //!   that changed, as its command line does. With the wallet's `row-count matched` it counts as JDBC does.
 //! - Placeholders, MyBatis' XML, and the logs of ORMs, which become plain SQL first.
@@ -18,14 +18,14 @@
 //! - Tables in either dialect: integers, exact decimals, text, enums, booleans, times, serials, defaults,
 //!   `CHECK`, indexes, and unique and foreign keys, also PostgreSQL's deferred foreign keys, and its unique
 //!   indexes with a `WHERE`, `lower()` or `upper()`.
-//! - Dumps and migrations as the setup. What cannot affect the transactions is passed over: see `parse::ddl::sift`.
+//! - Dumps and migrations as the setup. What cannot affect the transactions is passed over: see the reader's `ddl::sift`.
 //! - `NOW()` and `CURRENT_DATE` with intervals, compared wherever the real clock makes no difference.
 //! - Random UUIDs as stand-ins. They can be stored, and tested for equality.
 //! - `READ ONLY`, `lock_timeout`, `innodb_lock_wait_timeout`, `pg_sleep` and `SLEEP`.
 //!
 //! # What is refused
 //! Everything else is a [`Refusal`] with its name and line, because a wrong verdict is worse than none:
-//! - statement triggers, policies that can bind a call, PostgreSQL's cursors, views, `WITH` beyond `parse::common_tables`, `UNION`, `MERGE`, MySQL's `LOCK TABLES`, DDL after the setup, read
+//! - statement triggers, policies that can bind a call, PostgreSQL's cursors, views, `WITH` beyond the reader's `common_tables`, `UNION`, `MERGE`, MySQL's `LOCK TABLES`, DDL after the setup, read
 //!   uncommitted, floating point, and clauses that only the other engine has;
 //! - changes of a primary key or of one that a foreign key refers to, and deletes from a table that a foreign key refers to, so all cascades;
 //! - joins that lock or write, and correlated subqueries in writes and locking reads;
@@ -66,21 +66,17 @@
 //! - `nextval` is durable at once. In PostgreSQL it is when the transaction commits (9.17, Caution).
 //!
 //! # Reading order
-//! `tree`, what a file becomes; `client`; `server`, then its `postgres` and `innodb`; `serial`; `parse`; `spelling`; `typed`.
+//! `tree`, what a file becomes; `client`; `server`, then its `postgres` and `innodb`; `serial`; `spelling`; `typed`.
 
 mod client;
-mod parse;
 mod serial;
 mod server;
 pub mod spelling;
-mod tree;
+pub mod tree;
 mod typed;
 
 pub use client::{Call, Ending, Finding, Next, Outcome};
 pub use client::{Check, Lookup, Trail};
-pub use parse::Marked;
-pub use parse::{Kind, Operation, operations};
-pub use parse::{read, read_setup, read_statement};
 pub use serial::{Anomaly, Endings, OtherResult, SerialOrders};
 pub use server::{
     Abort, Answer, Candidate, Failure, OtherLock, RowView, Server, Session, TableView,

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_sql::{Answer, Engine, Level, Next, Session, read, read_setup, read_statement};
+use faultline_sql::{Answer, Engine, Level, Next, Session};
+use faultline_sql_reader::{read, read_setup, read_statement};
 
 use super::real::{Real, Response};
 

@@ -1,8 +1,7 @@
 //! Times, sleeps, `READ ONLY` and lock timeouts.
 
-use faultline_sql::{
-    Abort, Answer, Engine, Level, Recipe, Session, read, read_setup, read_statement,
-};
+use faultline_sql::{Abort, Answer, Engine, Level, Recipe, Session};
+use faultline_sql_reader::{read, read_setup, read_statement};
 
 use super::comparison::{Comparison, Difference, confirmed};
 use super::real::{Real, Response};

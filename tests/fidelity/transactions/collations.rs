@@ -4,7 +4,8 @@ use std::collections::HashMap;
 use std::fs;
 
 use faultline_kernel::text::Lang;
-use faultline_sql::{Engine, Level, Session, read, read_setup};
+use faultline_sql::{Engine, Level, Session};
+use faultline_sql_reader::{read, read_setup};
 
 use super::clock::say;
 use super::comparison::Comparison;
@@ -74,7 +75,7 @@ pub(crate) fn spellings_that_a_language_compares_otherwise_are_refused() {
 
 /// Spells each character with the first ones that have its weights, and compares the list with the parser's.
 pub(crate) fn the_table_of_spellings_is_that_of_mysql() {
-    const TABLE: &str = "crates/sql/src/parse/spellings.txt";
+    const TABLE: &str = "crates/sql-reader/src/spellings.txt";
     let all = weights_of_all_characters();
     let firsts: HashMap<&[String], char> =
         all.iter().rev().map(|(letter, weights)| (&weights[..], *letter)).collect();

@@ -1,6 +1,7 @@
 //! Partial indexes, indexes on `lower()`, table locks and triggers that are passed over, beside PostgreSQL.
 
-use faultline_sql::{Engine, Level, Session, read, read_setup};
+use faultline_sql::{Engine, Level, Session};
+use faultline_sql_reader::{read, read_setup};
 
 use super::Real;
 use super::clock::say;

@@ -1,4 +1,4 @@
-//! The statements whose names differ in case. `crates/sql/tests` checks that the model accepts the same.
+//! The statements whose names differ in case. `crates/sql-reader/tests` checks that the model accepts the same.
 
 use faultline_sql::{Engine, Level, Session};
 

@@ -1,6 +1,7 @@
 //! Placeholders against real prepared statements, and the clauses that only ORMs write.
 
-use faultline_sql::{Answer, Engine, Level, Next, Session, read};
+use faultline_sql::{Answer, Engine, Level, Next, Session};
+use faultline_sql_reader::read;
 
 use super::real::Real;
 use super::recipes::{Source, compare};

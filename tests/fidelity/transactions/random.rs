@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use faultline_sql::{Answer, Engine, Level, Session, read_setup, read_statement};
+use faultline_sql::{Answer, Engine, Level, Session};
+use faultline_sql_reader::{read_setup, read_statement};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
-use faultline_sql::{Answer, Call, Engine, Level, Next, Recipe, Session, read};
+use faultline_sql::{Answer, Call, Engine, Level, Next, Recipe, Session};
+use faultline_sql_reader::read;
 
 use super::comparison::{Answers, Comparison, Difference, confirmed};
 use super::real::Real;

@@ -3,9 +3,8 @@
 //! A rival holds a lock, so that the call stops half way. It looks at what the call has locked and
 //! committed by then, changes a row, and lets it go on.
 
-use faultline_sql::{
-    Answer, Call, Engine, Level, Next, Recipe, Server, Session, read, read_statement,
-};
+use faultline_sql::{Answer, Call, Engine, Level, Next, Recipe, Server, Session};
+use faultline_sql_reader::{read, read_statement};
 
 use super::real::{Real, Response};
 

@@ -1,6 +1,7 @@
 //! Definitions as dumps and ORMs write them. The real server gets all of them, also those that the model passes over.
 
-use faultline_sql::{Engine, Level, read};
+use faultline_sql::{Engine, Level};
+use faultline_sql_reader::read;
 
 use super::Real;
 use super::recipes::{Source, compare};

@@ -4,7 +4,8 @@
 
 use std::fs;
 
-use faultline_sql::{Engine, Level, Session, read};
+use faultline_sql::{Engine, Level, Session};
+use faultline_sql_reader::read;
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 

@@ -1,6 +1,6 @@
 //! The bank's answers, in the form in which a program expects them.
 
-use faultline_python::Data;
+use faultline_python_calls::Data;
 
 use super::call::{Api, Event};
 use crate::lock::ledger::Answer;

@@ -6,7 +6,7 @@
 
 use faultline_kernel::Span;
 use faultline_kernel::services::redis;
-use faultline_python::{Data, Reply};
+use faultline_python_calls::{Data, Reply};
 
 use super::http;
 use super::transfer::TransferCall;

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use faultline_python::Data;
+use faultline_python_calls::Data;
 use litemap::LiteMap;
 use xxhash_rust::xxh3::xxh3_64;
 

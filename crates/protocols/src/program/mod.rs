@@ -24,7 +24,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use faultline_kernel::services::redis::lua;
-use faultline_python::{Data, Paused, Reply};
+use faultline_python_calls::{Data, Paused, Reply};
 
 use call::{Channel, Need, Start};
 pub use coverage::{Coverage, Lines};
@@ -288,7 +288,9 @@ impl Program {
         };
         let Paused { call, ended, .. } = self.paused(&[Reply::Value(request)])?;
         match ended? {
-            faultline_python::Ending::Raised { error, line } if call.is_none() || line == 0 => {
+            faultline_python_calls::Ending::Raised { error, line }
+                if call.is_none() || line == 0 =>
+            {
                 Some((line, error))
             }
             _ => None,
@@ -340,7 +342,7 @@ impl Program {
     fn run(&self, replies: Vec<Reply>) -> Option<(Next, Lines)> {
         let Paused { call, line, state, ended, variables, .. } = self.paused(&replies)?;
         let ended = ended.map(ending);
-        let Some(faultline_python::Call { name, mut arguments }) = call else {
+        let Some(faultline_python_calls::Call { name, mut arguments }) = call else {
             return Some((Next { place: self.start(), ended }, Lines::default()));
         };
         let lines = Lines::take_from(&mut arguments);
@@ -357,10 +359,10 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn ending(ending: faultline_python::Ending) -> Ending {
+fn ending(ending: faultline_python_calls::Ending) -> Ending {
     match ending {
-        faultline_python::Ending::Returned(Data::Bool(false)) => Ending::NotPaid,
-        faultline_python::Ending::Returned(_) => Ending::Paid,
-        faultline_python::Ending::Raised { error, line } => Ending::Raised { error, line },
+        faultline_python_calls::Ending::Returned(Data::Bool(false)) => Ending::NotPaid,
+        faultline_python_calls::Ending::Returned(_) => Ending::Paid,
+        faultline_python_calls::Ending::Raised { error, line } => Ending::Raised { error, line },
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use faultline_kernel::text::Text;
 use faultline_kernel::{Rule, Span};
-use faultline_python::Data;
+use faultline_python_calls::Data;
 
 use super::call::Need;
 use super::recipes::{Recipe, recipe};

@@ -41,7 +41,7 @@ use std::sync::Arc;
 
 use faultline_kernel::text::Text;
 use faultline_kernel::{Delivery, Link, NodeId, Span};
-pub use faultline_sql::{Anomaly, Contention, Marked, Refusal};
+pub use faultline_sql::{Anomaly, Contention, Refusal};
 use faultline_sql::{Engine, Level, Recipe, SerialOrders};
 
 use crate::actor::{Member, Message, System, World};

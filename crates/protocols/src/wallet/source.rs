@@ -12,6 +12,10 @@ pub struct File {
     pub name: &'static str,
     pub text: &'static str,
     /// The parsed recipe for PostgreSQL and for MySQL, in the format of [`Recipe::to_bytes`].
+    #[cfg_attr(
+        not(any(test, target_arch = "wasm32")),
+        expect(dead_code, reason = "only the page lacks the parser")
+    )]
     read: [&'static [u8]; 2],
 }
 
@@ -33,6 +37,7 @@ pub fn connect(parser: Parser) {
 
 /// Translates a built-in file into the dialect of `engine`, and returns other SQL unchanged. A separate line for MySQL
 /// in the file would shift the line numbers that scripts refer to.
+#[cfg(not(target_arch = "wasm32"))]
 fn in_dialect(text: &str, engine: Engine) -> String {
     if engine == Engine::MySql && FILES.iter().any(|file| file.text == text) {
         return text.replace("IF NOT FOUND", "IF ROW_COUNT() = 0");
@@ -40,10 +45,13 @@ fn in_dialect(text: &str, engine: Engine) -> String {
     text.to_owned()
 }
 
+#[cfg(not(target_arch = "wasm32"))]
 fn parse(text: &str, engine: Engine) -> Option<Result<Recipe, Refusal>> {
-    if cfg!(not(target_arch = "wasm32")) {
-        return Some(faultline_sql::read(&in_dialect(text, engine), engine));
-    }
+    Some(faultline_sql_reader::read(&in_dialect(text, engine), engine))
+}
+
+#[cfg(target_arch = "wasm32")]
+fn parse(text: &str, engine: Engine) -> Option<Result<Recipe, Refusal>> {
     match FILES.iter().find(|file| file.text == text) {
         Some(file) => Recipe::from_bytes(file.read[engine as usize]),
         None => Recipe::from_bytes(&PARSER.get()?(text, engine)?),

@@ -70,11 +70,7 @@ pub(super) fn check_case(case: &Op, text: &str) -> Attempt<()> {
 
 impl Schema {
     /// Evaluates an expression of the client, which has variables but no row.
-    pub(crate) fn compute(
-        &self,
-        expr: &Expr,
-        variables: &[Option<Datum>],
-    ) -> Result<Datum, Refusal> {
+    pub fn compute(&self, expr: &Expr, variables: &[Option<Datum>]) -> Result<Datum, Refusal> {
         // Variables do not inherit a column's quirks, such as that all emoji are equal.
         let collation = Collation::default();
         if self.collation.ignores_case() && self.collation != collation {

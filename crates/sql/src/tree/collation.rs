@@ -23,12 +23,12 @@ pub enum Collation {
 }
 
 impl Collation {
-    pub(crate) fn ignores_case(self) -> bool {
+    pub fn ignores_case(self) -> bool {
         self != Collation::Exact
     }
 
     /// Returns the collation for a schema that has columns of both.
-    pub(crate) fn beside(self, other: Collation) -> Collation {
+    pub fn beside(self, other: Collation) -> Collation {
         match (self, other) {
             _ if self == other => self,
             (Collation::Unlisted, _) | (_, Collation::Unlisted) => Collation::Unlisted,
@@ -37,7 +37,7 @@ impl Collation {
     }
 
     /// Returns the one form of all texts that equal this one.
-    pub(crate) fn key(self, text: &str) -> String {
+    pub fn key(self, text: &str) -> String {
         use Collation::{Exact, General, Mixed, Swedish, Unicode4, Unicode9, Unlisted};
         let rules = if matches!(self, Mixed | Unlisted) { Unicode9 } else { self };
         let mut key = String::with_capacity(text.len());

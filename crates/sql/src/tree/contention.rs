@@ -21,7 +21,7 @@ impl Contention {
     }
 
     /// Tells whether a handler for the codes that begin with `prefix` gets such an error.
-    pub(crate) fn is_caught_by(prefix: &str) -> bool {
+    pub fn is_caught_by(prefix: &str) -> bool {
         CODES.iter().any(|(code, _)| code.starts_with(prefix))
     }
 }

@@ -18,7 +18,7 @@ impl Decimal {
     }
 
     /// Reads digits with an optional sign and point.
-    pub(crate) fn parse(text: &str) -> Option<Decimal> {
+    pub fn parse(text: &str) -> Option<Decimal> {
         let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
         let is_plain = fraction.len() <= 30 && fraction.bytes().all(|digit| digit.is_ascii_digit());
         let units = format!("{whole}{fraction}").parse().ok()?;
@@ -26,7 +26,7 @@ impl Decimal {
     }
 
     /// Changes the number of decimal places. Halves round away from zero, as in both servers.
-    pub(crate) fn rescaled(self, scale: u8) -> Option<Decimal> {
+    pub fn rescaled(self, scale: u8) -> Option<Decimal> {
         let factor = 10_i128.checked_pow(scale.abs_diff(self.scale).into())?;
         let units = if scale >= self.scale {
             self.units.checked_mul(factor)?
@@ -97,7 +97,7 @@ pub enum Datum {
 
 impl Datum {
     /// The value of `UUID()` until the server gives it a number.
-    pub(crate) const UNDRAWN: Datum = Datum::Uuid(0, 0);
+    pub const UNDRAWN: Datum = Datum::Uuid(0, 0);
 
     pub const fn whole(units: i128) -> Datum {
         Datum::Number(Decimal::whole(units))
@@ -110,7 +110,7 @@ impl Datum {
     }
 
     /// Reads the value as a number. Truth is 1, as in MySQL.
-    pub(crate) fn number(&self) -> Option<Decimal> {
+    pub fn number(&self) -> Option<Decimal> {
         match self {
             Datum::Number(number) => Some(*number),
             Datum::Bool(truth) => Some(Decimal::whole((*truth).into())),
@@ -118,12 +118,12 @@ impl Datum {
         }
     }
 
-    pub(crate) fn truth(&self) -> Option<bool> {
+    pub fn truth(&self) -> Option<bool> {
         self.number().map(|number| number.units != 0)
     }
 
     /// Writes the value for a place in a statement, where `-` before `-5` would begin a comment.
-    pub(crate) fn literal(&self) -> String {
+    pub fn literal(&self) -> String {
         match self {
             Datum::Number(number) if number.units < 0 => format!("({number})"),
             Datum::Time(_) if self.relative().is_some() => format!("({})", self.backdated()),

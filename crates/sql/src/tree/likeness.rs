@@ -14,7 +14,7 @@ const FLOAT_LIMIT: u64 = 100_000_000;
 
 /// The result of a comparison. That of a compound value is the least among its parts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Likeness {
+pub enum Likeness {
     Different,
     Unknown,
     Same,
@@ -27,14 +27,14 @@ pub(crate) type SameUuid<'t> = &'t mut dyn FnMut(&Datum, &Datum, bool) -> bool;
 
 /// The tables and formulas that give stored values their meaning.
 #[derive(Clone, Copy)]
-pub(crate) struct Comparer<'r> {
+pub struct Comparer<'r> {
     pub schema: &'r Schema,
     pub formulas: &'r [(Place, Shared<Formula>)],
 }
 
 impl Comparer<'_> {
     /// Compares two values of a column. All readings of the clock are the same, but an interval added to one counts.
-    pub(crate) fn stored(self, place: Place, values: [&Datum; 2], uuids: SameUuid) -> Likeness {
+    pub fn stored(self, place: Place, values: [&Datum; 2], uuids: SameUuid) -> Likeness {
         self.values(Some(place), values, uuids)
     }
 
@@ -162,7 +162,7 @@ impl Schema {
 }
 
 /// Returns the one form of all spellings of a UUID. A hyphen may follow any group of four digits.
-pub(crate) fn canonical_uuid(text: &str) -> Option<String> {
+pub fn canonical_uuid(text: &str) -> Option<String> {
     let bare = text.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(text);
     let mut digits = bare.replace('-', "").to_ascii_lowercase();
     let is_grouped = bare.split('-').all(|group| !group.is_empty() && group.len() % 4 == 0);

@@ -20,25 +20,25 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-pub(crate) use collation::Collation;
+pub use collation::Collation;
 pub use contention::Contention;
 pub use datum::{Datum, Decimal};
-pub(crate) use likeness::{Comparer, Likeness, canonical_uuid};
-pub(crate) use nested::{Enclosing, Event, Moment, Triggers};
+pub use likeness::{Comparer, Likeness, canonical_uuid};
+pub use nested::{Enclosing, Event, Moment, Triggers};
 pub use recipe::{Never, Recipe};
-pub(crate) use recipe::{Program, ROW_COUNT, Step};
-pub(crate) use refusal::Cause;
+pub use recipe::{Program, ROW_COUNT, Step};
+pub use refusal::Cause;
 pub use refusal::Refusal;
-pub(crate) use schema::{Column, ForeignKey, Index, Schema, Serial, Table, Type};
-pub(crate) use stand_in::{Formula, Term};
+pub use schema::{Column, ForeignKey, Index, Schema, Serial, Table, Type};
+pub use stand_in::{Formula, Term};
 pub use statement::Sql;
-pub(crate) use statement::{
+pub use statement::{
     Action, Advisory, Assignments, Busy, Change, Command, Conflict, Expr, Insert, Join, Kept, Op,
     Order, Returned, Select, Shape, Source, Strength, Width,
 };
-pub(crate) use table_lock::{TableLock, TableMode};
-pub(crate) use time::{DAY, Time, Timing, YEARS};
-pub(crate) use walk::Place;
+pub use table_lock::{TableLock, TableMode};
+pub use time::{DAY, Time, Timing, YEARS};
+pub use walk::Place;
 
 /// The longest file, in bytes.
 pub const MAX_SQL_BYTES: usize = 192 * 1024;
@@ -47,7 +47,7 @@ pub const MAX_ROWS: usize = 100;
 /// The most `-- run:` lines.
 pub const MAX_CALLS: usize = 4;
 /// The deepest nesting of parentheses, and of `IF`s.
-pub(crate) const MAX_NESTING: usize = 10;
+pub const MAX_NESTING: usize = 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Engine {
@@ -111,17 +111,17 @@ impl Level {
 pub struct Shared<T: Eq>(Arc<T>);
 
 impl<T: Eq> Shared<T> {
-    pub(crate) fn new(value: T) -> Self {
+    pub fn new(value: T) -> Self {
         Shared(Arc::new(value))
     }
 
     /// Returns the value for a change, unless it is shared already.
-    pub(crate) fn get_mut(&mut self) -> Option<&mut T> {
+    pub fn get_mut(&mut self) -> Option<&mut T> {
         Arc::get_mut(&mut self.0)
     }
 
     /// Takes the value out, unless it is shared already.
-    pub(crate) fn into_inner(self) -> Option<T> {
+    pub fn into_inner(self) -> Option<T> {
         Arc::into_inner(self.0)
     }
 }

@@ -13,7 +13,7 @@ pub enum Event {
 }
 
 impl Event {
-    pub(crate) const fn keyword(self) -> &'static str {
+    pub const fn keyword(self) -> &'static str {
         match self {
             Event::Insert => "INSERT",
             Event::Update => "UPDATE",
@@ -62,7 +62,7 @@ pub struct Enclosing {
 
 impl Action {
     /// Returns the lowest level at which a statement of MySQL takes shared locks on what it reads.
-    pub(crate) fn shares_from(&self) -> Level {
+    pub fn shares_from(&self) -> Level {
         match self {
             Action::Insert(insert) if matches!(insert.source, Source::Values(_)) => {
                 Level::ReadCommitted

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::{Action, Command, Engine, Expr, Refusal, Schema, Shared, Sql, Timing};
 
 /// The variable that holds `ROW_COUNT()`.
-pub(crate) const ROW_COUNT: usize = 0;
+pub const ROW_COUNT: usize = 0;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Step {
@@ -49,7 +49,7 @@ pub struct Program {
 }
 
 impl Program {
-    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+    pub fn commands(&self) -> impl Iterator<Item = &Command> {
         self.steps.iter().filter_map(|(_, step)| match step {
             Step::Send(command, _) => Some(&**command),
             _ => None,
@@ -74,11 +74,11 @@ pub struct Never {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recipe {
     pub schema: Shared<Schema>,
-    pub(crate) setup: Vec<Shared<Command>>,
+    pub setup: Vec<Shared<Command>>,
     /// For each statement of the setup that has triggers, the steps that run it.
-    pub(crate) setup_programs: Vec<Program>,
+    pub setup_programs: Vec<Program>,
     pub programs: Vec<Program>,
-    pub(crate) nevers: Vec<Never>,
+    pub nevers: Vec<Never>,
     /// The lines and names of the transactions that no `-- run:` line calls.
     pub unused: Vec<(u32, String)>,
     /// The lines of the reads whose result nothing uses.
@@ -187,12 +187,12 @@ impl Recipe {
         steps[0] == steps[1] || first.line == second.line && words(first) == words(second)
     }
 
-    pub(crate) fn schema_mut(&mut self) -> &mut Schema {
+    pub fn schema_mut(&mut self) -> &mut Schema {
         self.schema.get_mut().expect("no server shares the tables while they are read")
     }
 
     /// Lists the statements of all calls.
-    pub(crate) fn commands(&self) -> impl Iterator<Item = &Command> {
+    pub fn commands(&self) -> impl Iterator<Item = &Command> {
         self.programs.iter().flat_map(Program::commands)
     }
 

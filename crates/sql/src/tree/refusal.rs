@@ -21,14 +21,14 @@ pub struct Refusal {
     pub further: Vec<Refusal>,
     /// Whether the file is a dump of the other engine, so that an answer can leave this one out.
     pub is_for_other_engine: bool,
-    pub(crate) cause: Cause,
+    pub cause: Cause,
     /// The sentence that names the engine which is left out for this, with the reason.
     pub left_out: Option<Box<Refusal>>,
 }
 
 /// The causes that the parser tells apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Cause {
+pub enum Cause {
     MissingTable,
     SchemaTooLarge,
     MixedTypes,
@@ -62,12 +62,12 @@ impl Refusal {
         }
     }
 
-    pub(crate) fn because(self, cause: Cause) -> Refusal {
+    pub fn because(self, cause: Cause) -> Refusal {
         Refusal { cause, ..self }
     }
 
     /// Quotes the SQL whose types are refused, unless a smaller part of it is quoted already.
-    pub(crate) fn within(mut self, sql: impl Display) -> Refusal {
+    pub fn within(mut self, sql: impl Display) -> Refusal {
         if self.cause == Cause::UnquotedTypes {
             let sql = Short(&sql.to_string()).to_string();
             (self.en, self.zh) =
@@ -78,12 +78,12 @@ impl Refusal {
     }
 
     /// Marks the file as written for the other engine.
-    pub(crate) fn leaving_out(self, reason: Refusal) -> Refusal {
+    pub fn leaving_out(self, reason: Refusal) -> Refusal {
         Refusal { is_for_other_engine: true, left_out: Some(Box::new(reason)), ..self }
     }
 
     /// Refuses a piece of SQL by its name, and says what to write in its place.
-    pub(crate) fn unmodelled(sql: &str) -> Refusal {
+    pub fn unmodelled(sql: &str) -> Refusal {
         let step = next_step(sql);
         Refusal::new(
             "`{0}` is not modelled. {1}",
@@ -93,7 +93,7 @@ impl Refusal {
         .because(Cause::Unmodelled)
     }
 
-    pub(crate) fn trailing_space(text: &str) -> Refusal {
+    pub fn trailing_space(text: &str) -> Refusal {
         Refusal::new(
             "'{}' ends with a space, which some types and collations ignore. That is not modelled: remove the trailing space.",
             "'{}' 以空格结尾，而有的类型和排序规则会忽略末尾空格，模型不支持。请去掉末尾的空格。",
@@ -101,7 +101,7 @@ impl Refusal {
         )
     }
 
-    pub(crate) fn too_many_rows(table: &str) -> Refusal {
+    pub fn too_many_rows(table: &str) -> Refusal {
         Refusal::new(
             "The table `{}` would have more than {} rows. A race needs only a few.",
             "表 `{}` 将超过 {} 行。重现竞态只需要几行数据。",
@@ -117,7 +117,7 @@ impl Refusal {
     }
 
     /// Sets the line, unless a more exact one is known.
-    pub(crate) fn at(mut self, line: u32) -> Refusal {
+    pub fn at(mut self, line: u32) -> Refusal {
         if self.line == 0 {
             self.line = line;
         }

@@ -24,18 +24,18 @@ pub struct Schema {
 
 impl Schema {
     /// Lists the columns of all tables, in ascending order.
-    pub(crate) fn places(&self) -> impl Iterator<Item = Place> {
+    pub fn places(&self) -> impl Iterator<Item = Place> {
         let tables = self.tables.iter().enumerate();
         tables.flat_map(|(nth, table)| (0..table.shown()).map(move |column| (nth, column)))
     }
 
     /// Returns the column that a foreign key refers to.
-    pub(crate) fn referenced(&self, key: &ForeignKey) -> Place {
+    pub fn referenced(&self, key: &ForeignKey) -> Place {
         (key.parent, self.tables[key.parent].indexes[key.index].columns[0])
     }
 
     /// Names a column with its table, such as `accounts.balance`.
-    pub(crate) fn name_of(&self, (table, column): Place) -> String {
+    pub fn name_of(&self, (table, column): Place) -> String {
         format!("{}.{}", self.tables[table].name, self.tables[table].columns[column].name)
     }
 }
@@ -73,12 +73,12 @@ impl Table {
         format!("{} ({})", self.name, cells.join(", "))
     }
 
-    pub(crate) fn key(&self) -> &[usize] {
+    pub fn key(&self) -> &[usize] {
         self.indexes.first().map_or(&[], |index| &index.columns)
     }
 
     /// Counts the columns that `SELECT *` shows.
-    pub(crate) fn shown(&self) -> usize {
+    pub fn shown(&self) -> usize {
         self.columns.len() - usize::from(self.has_hidden_key)
     }
 }
@@ -139,11 +139,11 @@ pub struct Index {
 
 impl Index {
     /// Tells whether the index has every row, with the values as they are.
-    pub(crate) fn is_plain(&self) -> bool {
+    pub fn is_plain(&self) -> bool {
         self.cased.is_empty() && self.filter.is_none()
     }
 
-    pub(crate) fn case_of(&self, column: usize) -> Option<&Op> {
+    pub fn case_of(&self, column: usize) -> Option<&Op> {
         self.cased.iter().find(|(cased, _)| *cased == column).map(|(_, op)| op)
     }
 
@@ -162,7 +162,7 @@ impl Index {
     }
 
     /// Tells whether the index has every row that meets `condition`, because that repeats its own.
-    pub(crate) fn covers(&self, condition: &Expr) -> bool {
+    pub fn covers(&self, condition: &Expr) -> bool {
         let mut own = self.filter.iter().flat_map(Expr::conjuncts);
         own.all(|part| condition.conjuncts().contains(&part))
     }

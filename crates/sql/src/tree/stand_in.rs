@@ -33,7 +33,7 @@ pub struct Term {
 }
 
 impl Formula {
-    pub(crate) fn stand_in(&self, inputs: &[Datum]) -> Datum {
+    pub fn stand_in(&self, inputs: &[Datum]) -> Datum {
         let mut text = format!("{OPENING}{}", self.label);
         let special = if self.only_text().is_some() { "\\‹›" } else { "\\‹›," };
         for input in inputs {
@@ -145,7 +145,7 @@ impl Datum {
 
 impl Action {
     /// Lists the values that are not computed, each after the column that gets it.
-    pub(crate) fn formulas(&self) -> Vec<(Place, Shared<Formula>)> {
+    pub fn formulas(&self) -> Vec<(Place, Shared<Formula>)> {
         let formula = |(value, place): (&Expr, Option<Place>)| match value {
             Expr::Apply(Op::StandIn(formula), _) => Some((place?, formula.clone())),
             _ => None,
@@ -156,7 +156,7 @@ impl Action {
 
 impl Recipe {
     /// Lists the formulas of all calls, without repeats.
-    pub(crate) fn formulas(&self) -> Vec<(Place, Shared<Formula>)> {
+    pub fn formulas(&self) -> Vec<(Place, Shared<Formula>)> {
         let mut all = Vec::new();
         for formula in self.commands().flat_map(|command| command.action.formulas()) {
             if !all.contains(&formula) {

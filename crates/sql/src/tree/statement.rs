@@ -99,35 +99,35 @@ pub enum Width {
 }
 
 impl Op {
-    pub(crate) fn compares(&self) -> bool {
+    pub fn compares(&self) -> bool {
         matches!(self, Op::Eq | Op::Ne | Op::Lt | Op::Le | Op::Gt | Op::Ge)
     }
 
-    pub(crate) fn is_aggregate(&self) -> bool {
+    pub fn is_aggregate(&self) -> bool {
         matches!(self, Op::Count | Op::CountDistinct | Op::Sum | Op::Avg | Op::Min | Op::Max)
     }
 }
 
 impl Expr {
-    pub(crate) const TRUE: Expr = Expr::Value(Datum::Bool(true));
-    pub(crate) const NULL: Expr = Expr::Value(Datum::Null);
+    pub const TRUE: Expr = Expr::Value(Datum::Bool(true));
+    pub const NULL: Expr = Expr::Value(Datum::Null);
 
     /// Tests the expression and its parts, but nothing inside a subquery.
-    pub(crate) fn any(&self, test: &mut dyn FnMut(&Expr) -> bool) -> bool {
+    pub fn any(&self, test: &mut dyn FnMut(&Expr) -> bool) -> bool {
         test(self)
             || matches!(self, Expr::Apply(_, parts) if parts.iter().any(|part| part.any(test)))
     }
 
-    pub(crate) fn has_column(&self) -> bool {
+    pub fn has_column(&self) -> bool {
         self.any(&mut |part| matches!(part, Expr::Column(_)))
     }
 
-    pub(crate) fn has_query(&self) -> bool {
+    pub fn has_query(&self) -> bool {
         self.any(&mut |part| matches!(part, Expr::Query(..)))
     }
 
     /// Lists the conditions that `AND` joins.
-    pub(crate) fn conjuncts(&self) -> Vec<&Expr> {
+    pub fn conjuncts(&self) -> Vec<&Expr> {
         match self {
             Expr::Apply(Op::And, parts) => parts.iter().flat_map(Expr::conjuncts).collect(),
             _ => vec![self],
@@ -203,7 +203,7 @@ pub struct Select {
 
 impl Select {
     /// Makes a query without a table, or any other clause.
-    pub(crate) fn of(items: Vec<Expr>) -> Select {
+    pub fn of(items: Vec<Expr>) -> Select {
         Select {
             items,
             is_distinct: false,
@@ -222,7 +222,7 @@ impl Select {
     }
 
     /// Lists the expressions of all clauses but `ON`.
-    pub(crate) fn expressions(&self) -> Vec<&Expr> {
+    pub fn expressions(&self) -> Vec<&Expr> {
         let mut all = vec![&self.filter, &self.late_filter, &self.having];
         all.extend(&self.items);
         all.extend(self.group.as_deref().unwrap_or_default());
@@ -232,7 +232,7 @@ impl Select {
 }
 
 /// Columns with their new values.
-pub(crate) type Assignments = Vec<(usize, Expr)>;
+pub type Assignments = Vec<(usize, Expr)>;
 
 #[derive(Serialize, Deserialize)]
 pub enum Source {
@@ -371,7 +371,7 @@ pub struct Command {
 }
 
 impl Command {
-    pub(crate) fn new(line: u32, text: Vec<(String, Option<usize>)>, action: Action) -> Command {
+    pub fn new(line: u32, text: Vec<(String, Option<usize>)>, action: Action) -> Command {
         Command {
             line,
             text,
@@ -414,16 +414,16 @@ impl fmt::Debug for Command {
 }
 
 /// The row that a statement's triggers hand back to it; `None` if it is to skip the row.
-pub(crate) type Returned = Option<Arc<[Datum]>>;
+pub type Returned = Option<Arc<[Datum]>>;
 
 /// One statement, ready to run. It prints on one line, with its values in place.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sql {
     pub command: Shared<Command>,
     /// The values by variable; NULL for those that the statement does not use.
-    pub(crate) values: Arc<[Datum]>,
+    pub values: Arc<[Datum]>,
     /// `None` unless the statement is sent again, to go on after its triggers.
-    pub(crate) returned: Rare<Option<Returned>>,
+    pub returned: Rare<Option<Returned>>,
     /// Whether it is part of a statement that commits by itself.
     pub(crate) is_autocommit: Rare<bool>,
 }
@@ -442,13 +442,13 @@ impl Sql {
     }
 
     /// Makes a statement that the file does not spell out.
-    pub(crate) fn implied(action: Action, text: &str, line: u32) -> Sql {
+    pub fn implied(action: Action, text: &str, line: u32) -> Sql {
         let text = vec![(text.to_owned(), None)];
         Sql::new(&Shared::new(Command::new(line, text, action)), &[])
     }
 
     /// Makes the `BEGIN` that the statement in `line` implies.
-    pub(crate) fn begin(line: u32) -> Sql {
+    pub fn begin(line: u32) -> Sql {
         let action = Action::Begin { level: None, takes_snapshot: false, is_read_only: None };
         Sql::implied(action, "BEGIN", line)
     }

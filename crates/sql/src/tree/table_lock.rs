@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 /// A table, and the mode in which it is locked.
-pub(crate) type TableLock = (usize, TableMode);
+pub type TableLock = (usize, TableMode);
 
 /// The modes in the order of the manual's table 13.2.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -20,7 +20,7 @@ pub enum TableMode {
 
 impl TableMode {
     /// Each mode with its name, and an `x` for each mode that it excludes.
-    pub(crate) const ALL: [(TableMode, &'static str, &'static [u8; 8]); 8] = [
+    pub const ALL: [(TableMode, &'static str, &'static [u8; 8]); 8] = [
         (TableMode::AccessShare, "ACCESS SHARE", b".......x"),
         (TableMode::RowShare, "ROW SHARE", b"......xx"),
         (TableMode::RowExclusive, "ROW EXCLUSIVE", b"....xxxx"),

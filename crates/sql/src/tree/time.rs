@@ -12,8 +12,8 @@ use serde::{Deserialize, Serialize};
 use super::Datum;
 
 /// The first and the last year in which the calls are taken to run.
-pub(crate) const YEARS: [i64; 2] = [2026, 2029];
-pub(crate) const DAY: i64 = 86_400;
+pub const YEARS: [i64; 2] = [2026, 2029];
+pub const DAY: i64 = 86_400;
 /// The seconds from the first day of [`YEARS`] to the middle one, and from that to the last.
 const REACH: i64 = (days(YEARS[1], 12, 31) - days(YEARS[0], 1, 1)) / 2 * DAY;
 const MIDDLE: i64 = days(YEARS[0], 1, 1) * DAY + REACH;
@@ -34,7 +34,7 @@ pub struct Timing {
 
 impl Timing {
     /// Returns the most seconds between two readings of the clock.
-    pub(crate) fn span(self) -> i64 {
+    pub fn span(self) -> i64 {
         2 + i64::from(self.pauses)
     }
 }
@@ -51,7 +51,7 @@ enum Base {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Time<'d> {
+pub struct Time<'d> {
     base: Base,
     /// Seconds since March of the year 0, if it is noon in the middle of [`YEARS`].
     at: i64,
@@ -82,11 +82,11 @@ fn average_length(months: i64) -> i64 {
 }
 
 impl<'d> Time<'d> {
-    pub(crate) const TODAY: Self = Time { base: Base::Today, at: MIDDLE, months: 0, fraction: "" };
-    pub(crate) const NOW: Self = Time { base: Base::Now, at: MIDDLE + DAY / 2, ..Time::TODAY };
-    pub(crate) const VAGUE: Self = Time { base: Base::Vague, ..Time::NOW };
+    pub const TODAY: Self = Time { base: Base::Today, at: MIDDLE, months: 0, fraction: "" };
+    pub const NOW: Self = Time { base: Base::Now, at: MIDDLE + DAY / 2, ..Time::TODAY };
+    pub const VAGUE: Self = Time { base: Base::Vague, ..Time::NOW };
 
-    pub(crate) fn of(value: &'d Datum) -> Option<Self> {
+    pub fn of(value: &'d Datum) -> Option<Self> {
         let Datum::Time(text) = value else { return (*value == Datum::Now).then_some(Time::NOW) };
         let number = |from, to| text.get(from..to)?.parse::<i64>().ok();
         let at = days(number(0, 4)?, number(5, 7)?, number(8, 10)?) * DAY
@@ -102,12 +102,12 @@ impl<'d> Time<'d> {
         Some(Time { base, at, months: number(21, text.len())?, fraction: "" })
     }
 
-    pub(crate) fn datum(self) -> Datum {
+    pub fn datum(self) -> Datum {
         if self == Time::NOW { Datum::Now } else { self.key() }
     }
 
     /// Returns the value as an index has it.
-    pub(crate) fn key(self) -> Datum {
+    pub fn key(self) -> Datum {
         let ((year, month, day), at) = (date(self.at), self.at);
         let mut text = format!("{year:04}-{month:02}-{day:02} ");
         text +=
@@ -118,12 +118,12 @@ impl<'d> Time<'d> {
         Datum::Time(text)
     }
 
-    pub(crate) fn is_literal(self) -> bool {
+    pub fn is_literal(self) -> bool {
         self.base == Base::Literal
     }
 
     /// Adds an interval. `None` beyond the years 1 to 9999, or if months are taken back: that can change the day.
-    pub(crate) fn shifted(mut self, months: i32, seconds: i64) -> Option<Self> {
+    pub fn shifted(mut self, months: i32, seconds: i64) -> Option<Self> {
         let (months, years) = (i64::from(months), days(1, 1, 1) * DAY..days(10_000, 1, 1) * DAY);
         if !years.contains(&self.at) || months * self.months < 0 {
             return None;
@@ -140,7 +140,7 @@ impl<'d> Time<'d> {
     }
 
     /// Drops the time of day. A date that depends on it is vague.
-    pub(crate) fn midnight(self) -> Self {
+    pub fn midnight(self) -> Self {
         let (base, at) = (self.base.min(Base::Today), self.at - self.at % DAY);
         if base == self.base || self.base != Base::Vague && self.at - at == DAY / 2 {
             Time { base, at, fraction: "", ..self }
@@ -150,7 +150,7 @@ impl<'d> Time<'d> {
     }
 
     /// Orders two times, of which one at least comes from the clock. `None` if the clock decides.
-    pub(crate) fn order(self, other: Time, timing: Timing) -> Option<Ordering> {
+    pub fn order(self, other: Time, timing: Timing) -> Option<Ordering> {
         if self.base > other.base {
             return other.order(self, timing).map(Ordering::reverse);
         }
@@ -198,7 +198,7 @@ impl fmt::Display for Time<'_> {
 
 impl Datum {
     /// Returns a time that comes from `NOW()` or `CURRENT_DATE`.
-    pub(crate) fn relative(&self) -> Option<Time<'_>> {
+    pub fn relative(&self) -> Option<Time<'_>> {
         Time::of(self).filter(|time| !time.is_literal())
     }
 

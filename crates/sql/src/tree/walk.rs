@@ -3,10 +3,10 @@
 use super::{Action, Advisory, Busy, Command, Contention, Expr, Op, Order, Select, Source};
 
 /// A table, and one of its columns.
-pub(crate) type Place = (usize, usize);
+pub type Place = (usize, usize);
 
 impl Select {
-    pub(crate) fn tables(&self) -> impl Iterator<Item = usize> {
+    pub fn tables(&self) -> impl Iterator<Item = usize> {
         self.from.into_iter().chain(self.joins.iter().map(|join| join.table))
     }
 
@@ -17,7 +17,7 @@ impl Select {
 
 impl Expr {
     /// Lists the expression and all its parts, also those in subqueries.
-    pub(crate) fn parts(&self) -> Vec<&Expr> {
+    pub fn parts(&self) -> Vec<&Expr> {
         let inner: Vec<&Expr> = match self {
             Expr::Apply(_, parts) => parts.iter().collect(),
             Expr::Query(_, query) => query.all_expressions().collect(),
@@ -35,7 +35,7 @@ impl Command {
     }
 
     /// Tells whether its result is meant to depend on the locks of others, or on chance.
-    pub(crate) fn takes_what_is_free(&self) -> bool {
+    pub fn takes_what_is_free(&self) -> bool {
         let varies = |query: &&Select| {
             query.busy == Busy::SkipLocked || query.order.iter().any(Order::is_random)
         };
@@ -43,14 +43,14 @@ impl Command {
             || self.action.queries().iter().any(varies)
     }
 
-    pub(crate) fn catches_contention(&self) -> bool {
+    pub fn catches_contention(&self) -> bool {
         self.caught.iter().any(|prefix| Contention::is_caught_by(prefix))
     }
 }
 
 impl Action {
     /// Lists the statement's own expressions, each with the column that it is stored in.
-    pub(crate) fn expressions(&self) -> Vec<(&Expr, Option<Place>)> {
+    pub fn expressions(&self) -> Vec<(&Expr, Option<Place>)> {
         let (mut stored, mut others): (Vec<(&Expr, Option<Place>)>, Vec<&Expr>) =
             Default::default();
         match self {
@@ -83,7 +83,7 @@ impl Action {
     }
 
     /// Lets a query of MySQL give all the places of its quotients, as it does to the server's own variables.
-    pub(crate) fn keep_places(&mut self) {
+    pub fn keep_places(&mut self) {
         let Action::Select(query) = self else { return };
         for item in &mut query.items {
             if let Expr::Apply(Op::Shown(_), quotient) = item {
@@ -93,7 +93,7 @@ impl Action {
     }
 
     /// Returns the table of an `INSERT`, an `UPDATE` or a `DELETE`.
-    pub(crate) fn target(&self) -> Option<usize> {
+    pub fn target(&self) -> Option<usize> {
         match self {
             Action::Insert(insert) => Some(insert.table),
             Action::Change(change) => Some(change.table),
@@ -102,12 +102,12 @@ impl Action {
     }
 
     /// Lists the tables that the statement names.
-    pub(crate) fn tables(&self) -> impl Iterator<Item = usize> {
+    pub fn tables(&self) -> impl Iterator<Item = usize> {
         self.queries().into_iter().flat_map(Select::tables).chain(self.target())
     }
 
     /// Lists the statement's queries, from the outermost.
-    pub(crate) fn queries(&self) -> Vec<&Select> {
+    pub fn queries(&self) -> Vec<&Select> {
         let mut all = match self {
             Action::Select(query) => vec![query],
             Action::Insert(insert) if let Source::Select(query) = &insert.source => vec![&**query],

@@ -1,7 +1,7 @@
 //! A table with a column of each type, whose rows have that type's edge values.
 
 use faultline_sql::Engine::{self, MySql, Postgres};
-use faultline_sql::Kind;
+use faultline_sql_reader::Kind;
 
 /// The number of rows. The last has only NULLs.
 pub(super) const ROWS: usize = 8;

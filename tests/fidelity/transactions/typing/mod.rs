@@ -5,7 +5,7 @@ mod random;
 mod table;
 
 use faultline_sql::{Answer, Datum, Engine, Level, Recipe, Server, Session, Sql};
-use faultline_sql::{read_setup, read_statement};
+use faultline_sql_reader::{read_setup, read_statement};
 
 use super::comparison::is_shown_as;
 use super::real::{Real, Response};

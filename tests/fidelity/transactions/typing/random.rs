@@ -1,6 +1,7 @@
 //! Random expressions from the model's table, in queries, in writes and in small files. A seed decides each.
 
-use faultline_sql::{Engine, Kind, Level, Next, Operation, operations, read};
+use faultline_sql::{Engine, Level, Next};
+use faultline_sql_reader::{Kind, Operation, operations, read};
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;

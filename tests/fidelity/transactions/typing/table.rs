@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use faultline_sql::{Engine, Kind, operations};
+use faultline_sql::Engine;
+use faultline_sql_reader::{Kind, operations};
 
 use super::edges::{self, NUMBERS, QUOTED, ROWS};
 use super::{Beside, Outcome};

@@ -3,11 +3,11 @@
 //! Source: the Redis manual, "Redis persistence"; the format is that of Redis 7.0 between two rewrites.
 //! Rewriting the file into a shorter one is not modelled, as it does not change the keyspace.
 
+use faultline_resp::{Bytes, Reply};
+
 use super::Keyspace;
-use super::bytes::Bytes;
 use super::deadlines::Deadlines;
 use super::effect::{Effect, Effects};
-use super::reply::Reply;
 use super::request::Request;
 use super::resp::parse_reply;
 

@@ -4,11 +4,11 @@
 
 use std::hash::{Hash, Hasher};
 
-use super::bytes::Bytes;
+use faultline_resp::{Bytes, Reply};
+
 use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::effect::Effects;
-use super::reply::Reply;
 use super::request::Request;
 
 /// The subscriptions as (client, channel), oldest first. `C` identifies clients.

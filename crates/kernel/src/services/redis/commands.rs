@@ -1,11 +1,11 @@
 //! The list of commands, and the dispatch of requests to them.
 
-use super::bytes::{Bytes, Key};
+use faultline_resp::{Bytes, Key, Reply};
+
 use super::database::{Database, Role};
 use super::hashes;
 use super::keys::KeyPositions;
 use super::lists;
-use super::reply::Reply;
 use super::script_cache;
 use super::{channels, eval, expiry, generic, sets, strings};
 

@@ -3,10 +3,10 @@
 //! Enough for client libraries, which introduce themselves on connecting and ask what server this is.
 //! No protocol depends on it.
 
-use super::bytes::Bytes;
+use faultline_resp::{Bytes, Reply};
+
 use super::commands::modelled_commands;
 use super::integer::integer;
-use super::reply::Reply;
 use super::request::Request;
 use super::transaction::Transaction;
 

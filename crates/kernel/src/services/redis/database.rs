@@ -1,12 +1,11 @@
 //! What a command works on: a keyspace with the deadlines of its keys.
 
+use faultline_resp::{Bytes, Key, Reply};
 use litemap::LiteMap;
 
-use super::bytes::{Bytes, Key};
 use super::deadlines::Deadlines;
 use super::effect::{Effect, Effects};
 use super::entry::Entry;
-use super::reply::Reply;
 use super::value::Value;
 
 /// The origin of a command, which decides how expired keys are treated.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::bytes::Key;
+use faultline_resp::Key;
 
 /// The remaining time to live of keys.
 pub trait Deadlines {

@@ -7,7 +7,8 @@
 
 use std::fmt;
 
-use super::bytes::{Bytes, Key};
+use faultline_resp::{Bytes, Key};
+
 use super::commands;
 use super::request::Request;
 

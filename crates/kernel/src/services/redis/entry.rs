@@ -4,7 +4,8 @@
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-use super::bytes::Bytes;
+use faultline_resp::Bytes;
+
 use super::integer::parse_integer;
 use super::value::Value;
 

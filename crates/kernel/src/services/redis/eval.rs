@@ -1,14 +1,14 @@
 //! The `EVAL` command. The scripts that our locks use are implemented as Rust functions that make the same calls,
 //! because a search runs them often, and a browser loads the Lua interpreter only for a user's program.
 
-use super::bytes::Bytes;
 use super::commands::{self, CommandResult, Invocation};
 use super::database::Database;
 use super::integer::integer;
-use super::lua::{self, whole};
-use super::reply::Reply;
+use faultline_resp::script::whole;
+use faultline_resp::{Bytes, Reply, sha1_hex};
+
+use super::lua;
 use super::scripts::{Script, line_of_call};
-use super::sha1::sha1_hex;
 
 /// `EVAL script key-count [key ...] [argument ...]`
 pub(super) fn eval(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {

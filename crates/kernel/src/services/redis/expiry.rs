@@ -1,11 +1,11 @@
 //! The commands about times to live: `EXPIRE`, `TTL`, `PERSIST` and their relatives.
 
-use super::bytes::Bytes;
+use faultline_resp::{Bytes, Reply};
+
 use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::effect::Effect;
 use super::lifetime::{Form, signed_lifetime_ms};
-use super::reply::Reply;
 
 /// The conditions of `EXPIRE`: all that are set must hold.
 #[derive(Default)]

@@ -1,10 +1,10 @@
 //! Counters, and commands for keys of any type.
 
-use super::bytes::Bytes;
+use faultline_resp::{Bytes, Reply};
+
 use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::integer::{integer, parse_integer};
-use super::reply::Reply;
 
 /// `INCR key`
 pub(super) fn incr(database: &mut Database<'_>, call: &Invocation<'_>) -> CommandResult {

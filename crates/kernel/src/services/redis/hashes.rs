@@ -1,13 +1,13 @@
 //! The commands for hashes. Fields stay in the order in which they came, as in Redis's small hashes; in large ones
 //! Redis has no defined order.
 
-use super::bytes::{Bytes, Key};
+use faultline_resp::{Bytes, Key, Reply};
+
 use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::entry::Entry;
 use super::generic::sum;
 use super::integer::{integer, parse_integer};
-use super::reply::Reply;
 
 type Fields = Vec<(Bytes, Bytes)>;
 

@@ -1,6 +1,6 @@
 //! Inline commands: requests typed as a line of words, as over telnet.
 
-use super::bytes::Bytes;
+use faultline_resp::Bytes;
 
 /// Splits a line into words at white space. Double quotes support the escapes `\n`, `\r`, `\t`, `\b`, `\a`
 /// and `\xHH`; single quotes support only `\'`. Returns `None` if a quote is not closed, or if a word

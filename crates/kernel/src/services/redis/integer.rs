@@ -1,7 +1,6 @@
 //! Integers as Redis parses them.
 
-use super::bytes::Bytes;
-use super::reply::Reply;
+use faultline_resp::{Bytes, Reply};
 
 /// Parses a signed 64-bit integer in canonical form: no plus sign, leading zero or space. Redis's `string2ll` is
 /// equally strict, so that a stored number reads back unchanged.

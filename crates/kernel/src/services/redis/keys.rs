@@ -1,6 +1,6 @@
 //! Which words of a command are keys, and how one keyspace holds the keys of several databases.
 
-use super::bytes::{Bytes, Key};
+use faultline_resp::{Bytes, Key};
 
 /// Returns the name under which the keyspace stores `key` of database `db`. For example, the key `lock` of database 1
 /// becomes `<db1>lock`. Keys of database 0 have no prefix.

@@ -1,9 +1,9 @@
 //! Times to live as commands give them: in seconds or milliseconds, from now or as a date.
 
-use super::bytes::Bytes;
+use faultline_resp::{Bytes, Reply};
+
 use super::database::Database;
 use super::integer::integer;
-use super::reply::Reply;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Form {

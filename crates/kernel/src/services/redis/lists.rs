@@ -3,12 +3,12 @@
 //! Blocking commands never block here: on an empty list they reply as if they had timed out. [`super::waiting`]
 //! implements the blocking.
 
-use super::bytes::{Bytes, Key};
+use faultline_resp::{Bytes, Key, Reply};
+
 use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::effect::Effect;
 use super::integer::{integer, parse_integer};
-use super::reply::Reply;
 use super::value::Value;
 
 #[derive(Clone, Copy, PartialEq, Eq)]

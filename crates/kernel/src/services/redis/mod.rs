@@ -29,7 +29,6 @@
 //! keyspace; `effect`, what a command changed, which is what [`append_only`] files and [`replication`] consist of.
 
 pub mod append_only;
-mod bytes;
 pub mod channels;
 mod commands;
 pub mod connection;
@@ -48,14 +47,12 @@ mod lifetime;
 mod lists;
 pub mod lua;
 pub mod replication;
-mod reply;
 mod request;
 pub mod resp;
 pub mod script_cache;
 pub mod scripts;
 mod session;
 mod sets;
-mod sha1;
 mod strings;
 mod transaction;
 mod value;
@@ -66,15 +63,14 @@ mod tests;
 
 use litemap::LiteMap;
 
-pub use bytes::{Bytes, Key};
 pub use commands::modelled_commands;
 use database::{Database, Role};
 pub use deadlines::{Calendar, Deadlines};
 use deadlines::{SOME_DAY, WithUnixTime};
 pub use effect::{Effect, Effects};
 use entry::Entry;
+pub use faultline_resp::{Bytes, Key, Reply};
 pub use keys::key_in;
-pub use reply::Reply;
 pub use request::Request;
 pub use scripts::Script;
 pub use session::Session;

@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-use super::bytes::Bytes;
+use faultline_resp::Bytes;
+
 use super::integer::parse_integer;
 use super::scripts::Script;
 

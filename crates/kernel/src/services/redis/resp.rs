@@ -9,10 +9,10 @@
 
 use std::fmt;
 
-use super::bytes::Bytes;
+use faultline_resp::{Bytes, Reply};
+
 use super::inline;
 use super::integer::parse_integer;
-use super::reply::Reply;
 use super::request::Request;
 
 /// The longest argument, in bytes.
@@ -247,39 +247,8 @@ fn wait_unless_too_long<T>(
 
 impl Request {
     pub fn to_resp(&self) -> Vec<u8> {
-        let mut out = format!("*{}\r\n", self.arguments().len()).into_bytes();
-        self.arguments().iter().for_each(|argument| write_bulk(&mut out, argument));
-        out
+        Reply::texts(self.arguments()).to_resp()
     }
-}
-
-impl Reply {
-    pub fn to_resp(&self) -> Vec<u8> {
-        let mut out = Vec::new();
-        self.write_resp(&mut out);
-        out
-    }
-
-    fn write_resp(&self, out: &mut Vec<u8>) {
-        match self {
-            Self::Status(text) => out.extend_from_slice(&[b"+", &**text, b"\r\n"].concat()),
-            Self::Error(text) => out.extend_from_slice(&[b"-", &**text, b"\r\n"].concat()),
-            Self::Integer(number) => out.extend_from_slice(format!(":{number}\r\n").as_bytes()),
-            Self::Bulk(None) => out.extend_from_slice(b"$-1\r\n"),
-            Self::Bulk(Some(value)) => write_bulk(out, value),
-            Self::NoArray => out.extend_from_slice(b"*-1\r\n"),
-            Self::Array(items) => {
-                out.extend_from_slice(format!("*{}\r\n", items.len()).as_bytes());
-                items.iter().for_each(|item| item.write_resp(out));
-            }
-        }
-    }
-}
-
-fn write_bulk(out: &mut Vec<u8>, bytes: &[u8]) {
-    out.extend_from_slice(format!("${}\r\n", bytes.len()).as_bytes());
-    out.extend_from_slice(bytes);
-    out.extend_from_slice(b"\r\n");
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

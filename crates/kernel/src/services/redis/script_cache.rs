@@ -1,17 +1,15 @@
 //! `SCRIPT LOAD` and `EVALSHA`: a client sends a script once, and from then on only its SHA1.
 
+use faultline_resp::{Bytes, Reply, sha1_hex};
 use litemap::LiteMap;
 
-use super::bytes::Bytes;
 use super::commands::{CommandResult, Invocation};
 use super::connection::unknown_subcommand;
 use super::database::Database;
 use super::eval;
 use super::lua;
-use super::reply::Reply;
 use super::request::Request;
 use super::scripts::Script;
-use super::sha1::sha1_hex;
 
 /// The scripts that a server was sent, by their SHA1. A restart forgets them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! The commands for sets, which programs use to record the work that they have already done.
 
-use super::bytes::{Bytes, Key};
+use faultline_resp::{Bytes, Key, Reply};
+
 use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::entry::Entry;
-use super::reply::Reply;
 
 /// Returns the members of the set at `key`. A missing key counts as an empty set.
 fn set(database: &mut Database<'_>, key: &Key) -> Result<Vec<Bytes>, Reply> {

@@ -1,11 +1,11 @@
 //! The commands that read and write string values: `SET`, `GET` and their relatives.
 
-use super::bytes::Bytes;
+use faultline_resp::{Bytes, Reply};
+
 use super::commands::{CommandResult, Invocation};
 use super::database::Database;
 use super::effect::Effect;
 use super::lifetime::{Form, lifetime_ms};
-use super::reply::Reply;
 use super::resp::MAX_BULK;
 
 /// What to do with the key's deadline.

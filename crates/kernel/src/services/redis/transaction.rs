@@ -2,9 +2,10 @@
 //!
 //! There is no rollback. If one of the requests fails, the others still take effect.
 
+use faultline_resp::Reply;
+
 use super::commands;
 use super::connection::Outcome;
-use super::reply::Reply;
 use super::request::Request;
 
 /// The state of a client's transaction, with the requests queued since `MULTI`.

@@ -3,7 +3,7 @@
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-use super::bytes::Bytes;
+use faultline_resp::Bytes;
 
 /// A string, a list, or a hash of integers. For other hashes and for sets, see
 /// [`Keyspace::fields`](super::Keyspace::fields) and [`Keyspace::members`](super::Keyspace::members).

@@ -3,12 +3,12 @@
 //! The client that has waited longest for a list is served first. Serving a `BLMOVE` can fill a second list. That
 //! list's clients are served once the first list has no elements or no waiting clients left.
 
+use faultline_resp::{Bytes, Key, Reply};
+
 use super::Keyspace;
-use super::bytes::{Bytes, Key};
 use super::deadlines::Deadlines;
 use super::effect::Effects;
 use super::lists::timeout_ms;
-use super::reply::Reply;
 use super::request::Request;
 
 /// The clients that are blocked on empty lists. `C` identifies clients.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use faultline_python::{Data, Reply};
+use faultline_python_calls::{Data, Reply};
 
 use super::keys::{KeyState, Keys};
 use super::series::{SeriesCause, SeriesFailure, SeriesTransfer};

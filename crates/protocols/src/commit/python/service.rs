@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use faultline_kernel::text::{Short, Text};
 use faultline_kernel::{Dated, NodeId, Rare, Rule, Span, phrase};
-use faultline_python::{Data, Reply};
+use faultline_python_calls::{Data, Reply};
 
 use super::wire::{CallTimer, ServedTransfer, TransferMessage};
 use crate::actor::{Actor, Cursor, Cx, Message, Seen, Source};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use faultline_kernel::services::redis;
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span};
-use faultline_python::{Data, Reply};
+use faultline_python_calls::{Data, Reply};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::channels::Channels;

@@ -1,6 +1,6 @@
 //! Puts placeholders into a step of a program: its call, and what it returned or raised.
 
-use faultline_python::{Call, Data, Ending, Paused};
+use faultline_python_calls::{Call, Data, Ending, Paused};
 
 use super::hide_http;
 use super::placeholders::{Placeholders, map_enclosed, rewrite};

@@ -2,7 +2,7 @@
 //!
 //! What the bank looks for inside a value follows its placeholder: `{$1}-bank` for a host, `{$2}-42` for an order.
 
-use faultline_python::Data;
+use faultline_python_calls::Data;
 
 use super::placeholders::{Placeholders, map_enclosed, map_pieces, rewrite};
 use crate::program::call::{self, Order, Start};

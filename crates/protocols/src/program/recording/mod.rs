@@ -20,7 +20,7 @@ mod write;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
-use faultline_python::{Call, Data, Paused, Reply};
+use faultline_python_calls::{Call, Data, Paused, Reply};
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use xxhash_rust::xxh3::xxh3_64;
 

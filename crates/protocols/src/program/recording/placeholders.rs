@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use faultline_kernel::services::redis::modelled_commands;
-use faultline_python::{Data, Reply};
+use faultline_python_calls::{Data, Reply};
 
 use crate::program::http::{PLACEHOLDER, is_bank_word};
 

@@ -1,6 +1,6 @@
 //! Prints a recording in plain text.
 
-use faultline_python::{Data, Ending, Paused};
+use faultline_python_calls::{Data, Ending, Paused};
 
 use super::{HEAD, Recording};
 

@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use faultline_python::{Call, Data, Ending, Paused, Reply};
+use faultline_python_calls::{Call, Data, Ending, Paused, Reply};
 
 use super::{Recorder, Recording, source};
 use crate::program::call::{self, Start};

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
-use faultline_python::{Paused, Reply};
+use faultline_python_calls::{Paused, Reply};
 use miniz_oxide::deflate::compress_to_vec;
 use xxhash_rust::xxh3::xxh3_64;
 

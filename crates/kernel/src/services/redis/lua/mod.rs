@@ -5,8 +5,6 @@
 //! miss, the script runs once from its start, reusing the replies that it has already received. The latest run that is
 //! too long for the cache is stored separately.
 
-mod interpreter;
-mod meter;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
@@ -15,10 +13,11 @@ use std::collections::HashMap;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use super::bytes::Bytes;
+use faultline_resp::script::{DecodedServer, Next, Task, size};
+use faultline_resp::{Bytes, Reply};
+
 use super::commands::{self, CommandResult};
 use super::database::Database;
-use super::reply::Reply;
 use super::resp::parse_reply;
 
 /// The maximum total size of the replies that one script receives.
@@ -50,22 +49,6 @@ struct LongRun {
     next: Next,
 }
 
-/// A script with its inputs and the replies that it has received so far.
-#[derive(Clone)]
-struct Task {
-    text: Bytes,
-    keys: Vec<Bytes>,
-    arguments: Vec<Bytes>,
-    replies: Vec<Reply>,
-}
-
-#[derive(Clone)]
-enum Next {
-    /// The script is waiting for the reply to this command.
-    Asks(Vec<Bytes>),
-    Ends(Reply),
-}
-
 /// A function that takes a script with its replies so far, and returns the script's next command or its result. Input
 /// and output are encoded in RESP.
 pub type Interpreter = fn(&[u8]) -> Option<Vec<u8>>;
@@ -75,9 +58,6 @@ pub type Server<'a> = dyn FnMut(&[u8]) -> Option<Vec<u8>> + 'a;
 
 /// An [`Interpreter`] that asks a server for further replies, and so runs a script only once.
 pub type Runner = fn(&[u8], &mut Server<'_>) -> Option<Vec<u8>>;
-
-/// A [`Server`] that works on decoded commands and replies instead of RESP.
-type DecodedServer<'a> = dyn FnMut(&[Bytes]) -> Option<Reply> + 'a;
 
 static INTERPRETER: OnceLock<Interpreter> = OnceLock::new();
 static RUNNER: OnceLock<Runner> = OnceLock::new();
@@ -92,10 +72,14 @@ pub fn connect_runner(runner: Runner) {
     let _ = RUNNER.set(runner);
 }
 
-/// Runs a script as a [`Runner`].
-pub fn answer_with(task: &[u8], server: &mut Server<'_>) -> Option<Vec<u8>> {
-    let mut ask = |command: &[Bytes]| read(&server(&texts(command).to_resp())?);
-    Some(interpreter::run(&Task::read(task)?, &mut ask).write())
+/// Makes a [`Runner`] of the interpreter's `run`.
+pub fn answer_with(
+    run: fn(&Task, &mut DecodedServer<'_>) -> Next,
+    task: &[u8],
+    server: &mut Server<'_>,
+) -> Option<Vec<u8>> {
+    let mut ask = |command: &[Bytes]| read(&server(&Reply::texts(command).to_resp())?);
+    Some(write_next(run(&read_task(task)?, &mut ask)))
 }
 
 pub(super) fn run(
@@ -132,25 +116,25 @@ impl ScriptHost<'_, '_> {
     /// Returns the script's next command or its result, from a cache or by running the script. Fails if a command is
     /// not modelled or exceeds a limit.
     fn next(&mut self) -> Result<Next, Reply> {
-        if let Some(next) = self.task.known() {
+        if let Some(next) = known(&self.task) {
             return Ok(next);
         }
         if let Some(next) = self.repeat_long_run()? {
             return Ok(next);
         }
         let mut commands = Vec::new();
-        let next = self.task.clone().run(&mut |command| {
-            self.task.remember(|| Next::Asks(command.to_vec()));
+        let next = interpret(&self.task.clone(), &mut |command| {
+            remember(&self.task, || Next::Asks(command.to_vec()));
             let reply = self.perform(command).map_err(|gap| self.gap = Some(gap)).ok()?;
             commands.push(command.to_vec());
             Some(reply)
         });
-        if self.task.key().is_none() {
+        if key_of(&self.task).is_none() {
             let (task, next) = (self.task.clone(), next.clone());
             LAST.set(Some(Rc::new(LongRun { task, commands, next })));
         }
         self.gap.take().map_or(Ok(()), Err)?;
-        self.task.remember(|| next.clone());
+        remember(&self.task, || next.clone());
         Ok(next)
     }
 
@@ -195,22 +179,13 @@ impl ScriptHost<'_, '_> {
     }
 }
 
-/// Estimates the encoded size of `reply`, in bytes.
-fn size(reply: &Reply) -> usize {
-    match reply {
-        Reply::Array(items) => items.iter().map(size).fold(8, usize::saturating_add),
-        Reply::Bulk(Some(text)) | Reply::Status(text) | Reply::Error(text) => 8 + text.len(),
-        _ => 8,
-    }
-}
-
 /// Checks that `text` compiles as Lua, without running it.
 pub(super) fn compile(text: &Bytes) -> Result<(), Reply> {
     refuse_flags(text)?;
     let text = [b"do return end ", &text[..]].concat().into();
     let task = Task { text, keys: Vec::new(), arguments: Vec::new(), replies: Vec::new() };
-    let next = task.known().unwrap_or_else(|| task.run(&mut |_| None));
-    task.remember(|| next.clone());
+    let next = known(&task).unwrap_or_else(|| interpret(&task, &mut |_| None));
+    remember(&task, || next.clone());
     match next {
         Next::Ends(error @ Reply::Error(_)) => Err(error),
         _ => Ok(()),
@@ -221,96 +196,80 @@ fn refuse_flags(text: &Bytes) -> Result<(), Reply> {
     if text.starts_with(b"#!") { Err(Reply::not_modelled("#! in a script")) } else { Ok(()) }
 }
 
-/// Converts a Lua number to an integer reply. Lua 5.1 has only doubles, so digits beyond 2^53 are lost. A number
-/// outside the range of `i64` becomes `i64::MIN`, as on x86-64.
-pub(super) fn whole(number: f64) -> i64 {
-    const FIRST_PAST_THE_END: f64 = 9_223_372_036_854_775_808.0;
-    let fits = (-FIRST_PAST_THE_END..FIRST_PAST_THE_END).contains(&number);
-    if fits { number as i64 } else { i64::MIN }
+/// Returns the task's key in [`KNOWN`], or `None` if the task is too large to cache.
+fn key_of(task: &Task) -> Option<Vec<u8>> {
+    let key = (task.replies.len() <= MOST_KNOWN_REPLIES).then(|| write_task(task))?;
+    (key.len() <= LONGEST_KNOWN).then_some(key)
 }
 
-impl Task {
-    /// Returns the task's key in [`KNOWN`], or `None` if the task is too large to cache.
-    fn key(&self) -> Option<Vec<u8>> {
-        let key = (self.replies.len() <= MOST_KNOWN_REPLIES).then(|| self.write())?;
-        (key.len() <= LONGEST_KNOWN).then_some(key)
-    }
+fn known(task: &Task) -> Option<Next> {
+    KNOWN.with_borrow(|known| known.get(&key_of(task)?).cloned())
+}
 
-    fn known(&self) -> Option<Next> {
-        KNOWN.with_borrow(|known| known.get(&self.key()?).cloned())
+fn remember(task: &Task, next: impl Fn() -> Next) {
+    let Some(key) = key_of(task) else { return };
+    if write_next(next()).len() > LONGEST_KNOWN {
+        return;
     }
-
-    fn remember(&self, next: impl Fn() -> Next) {
-        let Some(key) = self.key() else { return };
-        if next().write().len() > LONGEST_KNOWN {
-            return;
+    KNOWN.with_borrow_mut(|known| {
+        if known.len() >= MOST_KNOWN {
+            known.clear();
         }
-        KNOWN.with_borrow_mut(|known| {
-            if known.len() >= MOST_KNOWN {
-                known.clear();
-            }
-            known.insert(key, next());
-        });
-    }
-
-    #[cfg(not(target_arch = "wasm32"))]
-    fn run(&self, ask: &mut DecodedServer<'_>) -> Next {
-        interpreter::run(self, ask)
-    }
-
-    #[cfg(target_arch = "wasm32")]
-    fn run(&self, ask: &mut DecodedServer<'_>) -> Next {
-        let mut server = |command: &[u8]| Some(ask(&read_texts(&read(command)?)?)?.to_resp());
-        let answer = match RUNNER.get() {
-            Some(runner) => runner(&self.write(), &mut server),
-            None => INTERPRETER.get().and_then(|interpreter| interpreter(&self.write())),
-        };
-        let stopped = || Next::Ends(Reply::too_much("this script exhausts the browser"));
-        answer.and_then(|answer| Next::read(&answer)).unwrap_or_else(stopped)
-    }
-
-    fn write(&self) -> Vec<u8> {
-        let Task { text, keys, arguments, replies } = self;
-        let parts = [Reply::bulk(text.clone()), texts(keys), texts(arguments)];
-        Reply::Array([&parts[..], &[Reply::Array(replies.clone())]].concat()).to_resp()
-    }
-
-    fn read(bytes: &[u8]) -> Option<Task> {
-        let Reply::Array(parts) = read(bytes)? else { return None };
-        let [Reply::Bulk(Some(text)), keys, arguments, Reply::Array(replies)] = &parts[..] else {
-            return None;
-        };
-        let (text, replies) = (text.clone(), replies.clone());
-        Some(Task { text, keys: read_texts(keys)?, arguments: read_texts(arguments)?, replies })
-    }
+        known.insert(key, next());
+    });
 }
 
-impl Next {
-    fn write(self) -> Vec<u8> {
-        let (asks, what) = match self {
-            Next::Asks(command) => (1, texts(&command)),
-            Next::Ends(reply) => (0, reply),
-        };
-        Reply::Array(vec![Reply::Integer(asks), what]).to_resp()
-    }
+#[cfg(not(target_arch = "wasm32"))]
+fn interpret(task: &Task, ask: &mut DecodedServer<'_>) -> Next {
+    faultline_lua::run(task, ask)
+}
 
-    #[cfg(target_arch = "wasm32")]
-    fn read(bytes: &[u8]) -> Option<Next> {
-        let Reply::Array(parts) = read(bytes)? else { return None };
-        Some(match &parts[..] {
-            [Reply::Integer(1), command] => Next::Asks(read_texts(command)?),
-            [_, reply] => Next::Ends(reply.clone()),
-            _ => return None,
-        })
-    }
+#[cfg(target_arch = "wasm32")]
+fn interpret(task: &Task, ask: &mut DecodedServer<'_>) -> Next {
+    let mut server = |command: &[u8]| Some(ask(&read_texts(&read(command)?)?)?.to_resp());
+    let answer = match RUNNER.get() {
+        Some(runner) => runner(&write_task(task), &mut server),
+        None => INTERPRETER.get().and_then(|interpreter| interpreter(&write_task(task))),
+    };
+    let stopped = || Next::Ends(Reply::too_much("this script exhausts the browser"));
+    answer.and_then(|answer| read_next(&answer)).unwrap_or_else(stopped)
+}
+
+fn write_task(task: &Task) -> Vec<u8> {
+    let Task { text, keys, arguments, replies } = task;
+    let parts = [Reply::bulk(text.clone()), Reply::texts(keys), Reply::texts(arguments)];
+    Reply::Array([&parts[..], &[Reply::Array(replies.clone())]].concat()).to_resp()
+}
+
+fn read_task(bytes: &[u8]) -> Option<Task> {
+    let Reply::Array(parts) = read(bytes)? else { return None };
+    let [Reply::Bulk(Some(text)), keys, arguments, Reply::Array(replies)] = &parts[..] else {
+        return None;
+    };
+    let (text, replies) = (text.clone(), replies.clone());
+    Some(Task { text, keys: read_texts(keys)?, arguments: read_texts(arguments)?, replies })
+}
+
+fn write_next(next: Next) -> Vec<u8> {
+    let (asks, what) = match next {
+        Next::Asks(command) => (1, Reply::texts(&command)),
+        Next::Ends(reply) => (0, reply),
+    };
+    Reply::Array(vec![Reply::Integer(asks), what]).to_resp()
+}
+
+#[cfg(target_arch = "wasm32")]
+fn read_next(bytes: &[u8]) -> Option<Next> {
+    let Reply::Array(parts) = read(bytes)? else { return None };
+    Some(match &parts[..] {
+        [Reply::Integer(1), command] => Next::Asks(read_texts(command)?),
+        [_, reply] => Next::Ends(reply.clone()),
+        _ => return None,
+    })
 }
 
 fn read(resp: &[u8]) -> Option<Reply> {
     Some(parse_reply(resp).ok()??.0)
-}
-
-fn texts(all: &[Bytes]) -> Reply {
-    Reply::Array(all.iter().cloned().map(Reply::bulk).collect())
 }
 
 fn read_texts(all: &Reply) -> Option<Vec<Bytes>> {

@@ -1,8 +1,8 @@
 //! The commands about replication.
 
-use super::super::bytes::Bytes;
+use faultline_resp::{Bytes, Reply};
+
 use super::super::integer::integer;
-use super::super::reply::Reply;
 use super::super::request::Request;
 use super::Address;
 

@@ -19,9 +19,9 @@ mod backlog;
 mod commands;
 mod waiting;
 
-use super::bytes::Bytes;
+use faultline_resp::{Bytes, Reply};
+
 use super::effect::Effects;
-use super::reply::Reply;
 use super::request::Request;
 use crate::sorted;
 use backlog::Backlog;

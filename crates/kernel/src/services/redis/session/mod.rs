@@ -6,15 +6,15 @@
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+use faultline_resp::{Bytes, Key, Reply};
+
 use super::Keyspace;
-use super::bytes::{Bytes, Key};
 use super::commands;
 use super::connection::Outcome;
 use super::database::Role;
 use super::deadlines::Deadlines;
 use super::effect::Effects;
 use super::keys::key_in;
-use super::reply::Reply;
 use super::request::Request;
 use super::transaction::Transaction;
 use super::waiting::{without_waiting, would_wait};
