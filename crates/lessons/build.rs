@@ -1,4 +1,4 @@
-//! Lists the built-in scripts, listings, mistakes, drafts, purposes and queries, and decides which of them the page gets.
+//! Lists the built-in scripts, listings, mistakes, stories, drafts, purposes and queries, and decides which of them the page gets.
 //!
 //! With a folder as its argument, it writes the site's `lessons.txt` and `queries.txt` there instead: see `tools/hooks/lessons`.
 
@@ -17,6 +17,8 @@ const GLOSSARY: &str = "../protocols/src/glossary";
 const QUERIES: &str = "src/queries";
 const LEVELS: &str = "src/levels/levels.txt";
 const CLOSING: &str = "src/closing.txt";
+/// A copy of the few texts in the page's program. Cargo watches it in place of all texts, so an edit of another one compiles nothing.
+const IN_PAGE: &str = "../../target/texts-in-page.txt";
 /// The only lesson that is compiled into the page. The others are loaded from `lessons.txt`.
 const FIRST_LESSON: &str = "the-lock-that-expired";
 /// The listing of `FIRST_LESSON`, and the files that it includes.
@@ -27,24 +29,48 @@ type NamedTexts = Vec<(String, String)>;
 
 fn main() -> io::Result<()> {
     if let Some(site) = env::args_os().nth(1).map(PathBuf::from) {
+        note_changes_of_page()?;
         fs::write(site.join("queries.txt"), queries()?)?;
         return fs::write(site.join("lessons.txt"), loaded_later()?);
     }
-    println!("cargo::rerun-if-changed={QUERIES}");
-    println!("cargo::rerun-if-changed={SCRIPTS}");
-    println!("cargo::rerun-if-changed={PROTOCOLS}");
     let out = PathBuf::from(env::var("OUT_DIR").map_err(io::Error::other)?);
     let is_page = env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32");
     let is_loaded_later = is_page && env::var_os("CARGO_FEATURE_BROWSER").is_some();
+    let watched: &[&str] =
+        if is_loaded_later { &[IN_PAGE] } else { &[QUERIES, SCRIPTS, PROTOCOLS] };
+    for path in watched {
+        println!("cargo::rerun-if-changed={path}");
+    }
+    for (file, text) in [
+        ("mistakes.txt", joined("mistakes")?),
+        ("stories.txt", joined("story")?),
+        ("drafts.txt", joined("draft")?),
+        ("purposes.txt", joined("purposes")?),
+        ("queries.txt", queries()?),
+    ] {
+        fs::write(out.join(file), if is_loaded_later { "" } else { &text })?;
+    }
+    fs::write(out.join("listings.rs"), list_of_listings(is_loaded_later)?)?;
+    fs::write(out.join("scripts.rs"), list_of_scripts(is_page, is_loaded_later)?)
+}
 
-    fs::write(out.join("mistakes.txt"), joined("mistakes")?)?;
-    fs::write(out.join("drafts.txt"), joined("draft")?)?;
-    fs::write(out.join("purposes.txt"), joined("purposes")?)?;
-    fs::write(out.join("queries.txt"), queries()?)?;
+/// Rewrites `IN_PAGE` if the texts in the page's program have changed.
+fn note_changes_of_page() -> io::Result<()> {
+    let now = list_of_listings(true)? + &list_of_scripts(true, true)?;
+    if fs::read_to_string(IN_PAGE).is_ok_and(|before| before == now) {
+        return Ok(());
+    }
+    fs::create_dir_all(Path::new(IN_PAGE).parent().unwrap_or(Path::new(".")))?;
+    fs::write(IN_PAGE, now)
+}
+
+fn list_of_listings(is_loaded_later: bool) -> io::Result<String> {
     let mut listings = beside_protocols("listing")?;
     listings.retain(|(name, _)| !is_loaded_later || FIRST_LISTINGS.contains(&name.as_str()));
-    fs::write(out.join("listings.rs"), format!("&{listings:#?}"))?;
+    Ok(format!("&{listings:#?}"))
+}
 
+fn list_of_scripts(is_page: bool, is_loaded_later: bool) -> io::Result<String> {
     let mut list = String::new();
     for (name, text) in if is_page { scripts_of_page()? } else { scripts()? } {
         let id = without_number(&name);
@@ -52,10 +78,10 @@ fn main() -> io::Result<()> {
         let text = if is_loaded_later && id != FIRST_LESSON { "" } else { &text };
         let _ = writeln!(list, "BuiltIn {{ id: {id:?}, protocol: {protocol:?}, text: {text:?} }},");
     }
-    fs::write(out.join("scripts.rs"), format!("&[\n{list}]"))
+    Ok(format!("&[\n{list}]"))
 }
 
-/// Joins scripts, listings, mistakes, drafts, purposes, levels, closing challenges and the glossary, each after a form feed and its name. `src/page/shell/view/texts.rs` loads them.
+/// Joins scripts, listings, mistakes, stories, drafts, purposes, levels, closing challenges and the glossary, each after a form feed and its name. `src/page/shell/view/texts.rs` loads them.
 fn loaded_later() -> io::Result<String> {
     let mut all = String::new();
     for (name, text) in scripts_of_page()? {
@@ -63,6 +89,7 @@ fn loaded_later() -> io::Result<String> {
     }
     all += &joined("listing")?;
     all += &joined("mistakes")?;
+    all += &joined("story")?;
     all += &joined("draft")?;
     all += &joined("purposes")?;
     all += "\x0clevels.txt\n";

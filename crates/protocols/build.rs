@@ -37,7 +37,7 @@ fn main() -> io::Result<()> {
         println!("cargo::rustc-cfg=small");
     }
     write_glossary(&out, is_loaded_later)?;
-    fs::write(out.join("recipes.rs"), recipes()?)
+    fs::write(out.join("recipes.rs"), recipes(is_loaded_later)?)
 }
 
 /// Joins the `.terms` files, and lists each module's limits and terms for its `NOTES`.
@@ -71,15 +71,17 @@ fn write_glossary(out: &Path, is_loaded_later: bool) -> io::Result<()> {
 
 /// Generates the list of the Wallet arena's SQL files, each with its parsed form from `parsed.txt`, so that the page
 /// can run them without the parser. A test in `wallet/source.rs` keeps `parsed.txt` up to date.
-fn recipes() -> io::Result<String> {
+fn recipes(is_page: bool) -> io::Result<String> {
     const FOLDER: &str = "src/wallet/recipes";
-    println!("cargo::rerun-if-changed={FOLDER}");
+    // The folder has stories and listings too, which the page's program lacks. A new recipe gets there by `parsed.txt`.
+    println!("cargo::rerun-if-changed={FOLDER}{}", if is_page { "/parsed.txt" } else { "" });
     let parsed = fs::read_to_string(Path::new(FOLDER).join("parsed.txt"))?;
     let parsed: BTreeMap<_, _> = parsed.lines().filter_map(|line| line.split_once(' ')).collect();
     let mut list = String::from("&[\n");
     for file in paths(FOLDER)? {
         let name = file.file_name().unwrap_or_default();
         let Some(name) = name.to_str().and_then(|name| name.strip_suffix(".sql")) else { continue };
+        println!("cargo::rerun-if-changed={}", file.display());
         let text = fs::read_to_string(&file)?;
         // A new file has no line in `parsed.txt` until the test in `wallet/source.rs` has been built and run.
         let read = parsed.get(name).unwrap_or(&"[&[], &[]]");

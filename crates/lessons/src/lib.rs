@@ -44,6 +44,7 @@ mod rehearsal;
 pub mod released;
 pub mod scripts;
 mod state;
+pub mod stories;
 mod summary;
 mod terms;
 #[cfg(test)]

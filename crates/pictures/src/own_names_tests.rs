@@ -9,7 +9,7 @@ use faultline_engine::words::text::is_chinese;
 use faultline_engine::words::{Lang, narrate, unspaced};
 use faultline_engine::{Script, Timeline, Until};
 use faultline_kernel::{NodeId, Span};
-use faultline_lessons::drafts::{self, FirstDraft};
+use faultline_lessons::drafts::FirstDraft;
 use faultline_lessons::{LESSONS, scripts};
 use faultline_tiers::{by_tier, sweep};
 
@@ -31,7 +31,8 @@ fn runs(entry: &'static Entry) -> Vec<Timeline> {
         _ = run.play(Until::Steps(MOST_STEPS as u32));
         run
     };
-    let mut runs = Vec::from_iter(taught.chain(drafts::story(entry)).map(played));
+    let mut runs =
+        Vec::from_iter(taught.chain(faultline_lessons::stories::scripts(entry)).map(played));
     if let Some(draft) = FirstDraft::of(entry) {
         let calm = played(Script::new(draft.setup.clone(), draft.rules.clone(), Vec::new()));
         runs.extend(

@@ -11,7 +11,7 @@ use crate::ledger::Law;
 use crate::program::Language;
 use crate::settings::{Setting, Settings};
 use crate::weakness::Weakness;
-use crate::{Arena, DESCRIPTORS, Entry, STORIES};
+use crate::{Arena, DESCRIPTORS, Entry};
 
 /// A protocol's guarantee, weaknesses, language, dialect and assumptions, and the workloads that expose its mistakes.
 pub struct Descriptor {
@@ -154,16 +154,6 @@ impl Entry {
             .find(|descriptor| descriptor.id == self.id)
             .unwrap_or(&Descriptor::EMPTY)
     }
-
-    /// Returns the text of a built-in protocol's `.story` file. `docs/writing-a-protocol.md` has the format.
-    pub fn story(&self) -> Option<&'static str> {
-        let first_line = format!("run {}/{}\n", self.arena.id, self.id);
-        stories().find(|story| story.starts_with(&first_line))
-    }
-}
-
-fn stories() -> impl Iterator<Item = &'static str> {
-    STORIES.iter().copied().flatten().copied().flatten().copied()
 }
 
 /// Pairs of a mistake and another setting that makes the mistake harmless.
@@ -227,16 +217,14 @@ mod tests {
     use crate::{ARENAS, cache};
 
     #[test]
-    fn every_protocol_has_one_descriptor_and_one_story() {
+    fn every_protocol_has_one_descriptor_with_a_weakness() {
         let entries = || ARENAS.iter().flat_map(|arena| arena.protocols).copied().flatten();
         let described: Vec<_> =
             Descriptor::all().map(|(arena, descriptor)| (arena, descriptor.id)).collect();
         assert_eq!(described, Vec::from_iter(entries().map(|entry| (entry.arena, entry.id))));
         for entry in entries() {
             assert!(!entry.descriptor().weaknesses.is_empty(), "{} needs a weakness", entry.id);
-            assert!(entry.story().is_some(), "{} needs a story", entry.id);
         }
-        assert_eq!(stories().count(), entries().count());
     }
 
     #[test]

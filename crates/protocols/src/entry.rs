@@ -97,7 +97,7 @@ impl std::fmt::Debug for Arena {
 /// Declares the list of an arena's protocols.
 ///
 /// Each line names a module and its protocols, each with its name in scripts, its English title and its Chinese title.
-/// The module must define `ENTRIES`, `DESCRIPTORS`, `STORIES` and `NOTES`. Declare the module outside this macro,
+/// The module must define `ENTRIES`, `DESCRIPTORS` and `NOTES`. Declare the module outside this macro,
 /// because `cargo fmt` does not look into macros.
 macro_rules! protocols {
     ($($module:ident = $(($id:literal, $en:literal, $zh:literal)),+;)+) => {
@@ -108,7 +108,6 @@ macro_rules! protocols {
         static PROTOCOLS: &[&[$crate::Entry]] = &[$($module::ENTRIES,)+];
         pub(super) static DESCRIPTORS: &[&[$crate::descriptor::Descriptor]] =
             &[$($module::DESCRIPTORS,)+];
-        pub(super) const STORIES: &[&[&str]] = &[$($module::STORIES,)+];
         const NOTES: &[&$crate::Notes] = &[&words::NOTES, $(&$module::NOTES,)+];
     };
 }

@@ -45,7 +45,7 @@ use wording::Phrase;
 pub use entry::{Arena, Entry, Name, Notes, Outcome};
 pub use never::Never;
 
-/// All arenas. A new arena needs a folder, a line here, and a line each in `DESCRIPTORS`, `STORIES` and `PLAYGROUNDS`.
+/// All arenas. A new arena needs a folder, a line here, and a line each in `DESCRIPTORS` and `PLAYGROUNDS`.
 pub static ARENAS: &[&Arena] = &[
     &lock::ARENA,
     &commit::ARENA,
@@ -65,18 +65,6 @@ static DESCRIPTORS: &[(&Arena, &[&[descriptor::Descriptor]])] = &[
     (&cache::ARENA, cache::DESCRIPTORS),
     (&wallet::ARENA, wallet::DESCRIPTORS),
     (&checkout::ARENA, checkout::DESCRIPTORS),
-];
-
-/// The protocols' stories, by arena and module. Only the page reads them. As a field of the descriptors, they would
-/// also be linked into the web worker.
-static STORIES: &[&[&[&str]]] = &[
-    lock::STORIES,
-    commit::STORIES,
-    queue::STORIES,
-    agree::STORIES,
-    cache::STORIES,
-    wallet::STORIES,
-    checkout::STORIES,
 ];
 
 /// The playground of each arena.

@@ -19,6 +19,7 @@ use faultline_engine::{Rule, Script};
 use faultline_protocols::settings::{Setting, Value};
 
 use crate::mistakes::{self, DeclaredMistake};
+use crate::stories;
 pub use mistake::{DraftMistake, SetupChange};
 
 /// The `.draft` files, each after a form feed and its name. The page gets them with `lessons.txt` instead.
@@ -50,15 +51,11 @@ pub fn load(texts: &'static str) {
     LOADED.get_or_init(|| texts);
 }
 
-/// Lists the scripts of a protocol's story: the run that it opens on, and then its suggestions.
-pub fn story(entry: &Entry) -> impl Iterator<Item = Script> + use<> {
-    let texts = entry.story().into_iter().flat_map(|story| story.split("\n\n"));
-    texts.filter_map(|text| Script::parse(text).ok())
-}
-
 /// Sets each switch that makes a mistake, under any workload, to the value with which the protocol opens, or else to a sound one.
 pub fn with_all_fixes(setup: &Setup) -> Setup {
-    let usual = story(setup.entry).next().map_or_else(|| Setup::of(setup.entry), |run| run.setup);
+    let usual = stories::scripts(setup.entry)
+        .next()
+        .map_or_else(|| Setup::of(setup.entry), |run| run.setup);
     let latent = mistakes::all().iter().filter(|mistake| mistake.is_latent_in(setup));
     let declared = Vec::from_iter(latent.filter_map(|made| made.setting(setup)));
     let switches = setup.entry.knobs.switches.iter();
@@ -83,7 +80,7 @@ fn is_marked(value: Value) -> bool {
 impl FirstDraft {
     /// Tells whether a protocol has a draft. One that runs the user's program has none.
     pub fn exists_for(entry: &Entry) -> bool {
-        !entry.knobs.run_programs() && entry.story().is_some()
+        !entry.knobs.run_programs() && stories::text(entry).is_some()
     }
 
     /// Returns a protocol's draft. In a browser there is none until [`load`] has run.
@@ -99,7 +96,7 @@ impl FirstDraft {
             let draft =
                 Rc::new(match texts.split('\x0c').find_map(|file| file.strip_prefix(&name)) {
                     Some(text) => parse::read(entry, text)?,
-                    None => FirstDraft::of_suggestion(story(entry).nth(1)?),
+                    None => FirstDraft::of_suggestion(stories::scripts(entry).nth(1)?),
                 });
             READ.with_borrow_mut(|read| read.push(Rc::clone(&draft)));
             Some(draft)

@@ -5,7 +5,7 @@ use faultline_engine::catalog::{self, Entry, Setup};
 use faultline_engine::explain::weak_spots::SpotFault;
 use faultline_kernel::text::{Lang, Said};
 
-use super::{DraftMistake, FirstDraft, story};
+use super::{DraftMistake, FirstDraft};
 use crate::listings::{bilingual, first_word};
 use crate::mistakes;
 
@@ -13,7 +13,10 @@ use crate::mistakes;
 pub(super) fn read(entry: &'static Entry, text: &'static str) -> Option<FirstDraft> {
     if let ("sibling", id) = first_word(text.trim()) {
         let sibling = Some(catalog::find(entry.arena.id, id)?);
-        return Some(FirstDraft { sibling, ..FirstDraft::of_script(&story(entry).next()?) });
+        return Some(FirstDraft {
+            sibling,
+            ..FirstDraft::of_script(&crate::stories::scripts(entry).next()?)
+        });
     }
     let (script, statements) = text.split_once("\n\n")?;
     let (mut draft, mut all) = (FirstDraft::of_script(&Script::parse(script).ok()?), Vec::new());

@@ -42,8 +42,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     weakness(SpotFault::Pause(Span::s(1)), Machine::Replica, "no promise phase"),
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("propose-accept.story")];
-
 pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]

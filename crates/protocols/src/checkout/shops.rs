@@ -105,9 +105,6 @@ Descriptor::of("webhooks", Guarantee::of("A paid order ships once, but only if a
             .under(&[Fault::Cut, Fault::Cut]),
     ])];
 
-pub(super) const STORIES: &[&str] =
-    &[include_str!("webhooks.story"), include_str!("ask-and-reconcile.story")];
-
 const TWO_CLICKS: &str = "at 0s submit order 42\nat 200ms submit order 42\nplay until 1s";
 
 fn shop(settings: &Settings) -> Shop {

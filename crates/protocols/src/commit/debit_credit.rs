@@ -46,8 +46,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 )
 .weaknesses(&[weakness(SpotFault::Crash(Span::s(1)), Machine::Worker, "dual write")])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("debit-credit.story")];
-
 pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]

@@ -44,8 +44,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 )
 .weaknesses(&[weakness(SpotFault::SecondRequest, Machine::Shop, "check-then-act race")])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("verify-update.story")];
-
 pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]

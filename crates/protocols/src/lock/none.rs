@@ -62,8 +62,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .weaknesses(&[weakness(SpotFault::SecondRequest, Machine::Shop, "check-then-act race")])
 .dialect(&DIALECT)];
 
-pub(super) const STORIES: &[&str] = &[include_str!("none.story")];
-
 pub(super) static DIALECT: Dialect =
     Dialect { verbs: &VERBS, unguarded: Some(ORDER), ..Dialect::PLAIN };
 

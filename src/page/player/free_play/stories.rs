@@ -4,14 +4,14 @@
 
 use faultline_engine::Script;
 use faultline_engine::catalog::Entry;
-use faultline_lessons::drafts::story;
+use faultline_lessons::stories::scripts;
 
 pub(super) fn opening(entry: &Entry) -> Option<Script> {
-    story(entry).next()
+    scripts(entry).next()
 }
 
 pub(crate) fn suggestions(entry: &Entry) -> impl Iterator<Item = Script> + use<> {
-    story(entry).skip(1)
+    scripts(entry).skip(1)
 }
 
 #[cfg(test)]
@@ -23,7 +23,7 @@ mod tests {
     #[test]
     fn every_script_of_a_story_parses_and_runs_its_own_protocol() {
         for entry in catalog::all() {
-            for text in entry.story().unwrap().split("\n\n") {
+            for text in faultline_lessons::stories::text(entry).unwrap().split("\n\n") {
                 let script = Script::parse(text).unwrap_or_else(|why| panic!("{text}\n{why}"));
                 let named = script.setup.entry;
                 assert_eq!((named.arena, named.id), (entry.arena, entry.id));

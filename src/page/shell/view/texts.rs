@@ -1,12 +1,12 @@
 //! Loads what the first screen does not need: the second part of the page's program, `later.css`, and
-//! `lessons.txt` with the lessons' texts, listings, mistakes, drafts, purposes, levels, closing challenges and glossary.
+//! `lessons.txt` with the lessons' texts, listings, mistakes, stories, drafts, purposes, levels, closing challenges and glossary.
 //! The program itself has only the first lesson.
 //!
 //! A first visit starts without these files, and queues the messages that need them. A link or a
 //! saved session waits for the files, so that it opens completely.
 
 use faultline_engine::words::terms;
-use faultline_lessons::{closing, drafts, levels, listings, mistakes, purposes, scripts};
+use faultline_lessons::{closing, drafts, levels, listings, mistakes, purposes, scripts, stories};
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
@@ -51,6 +51,7 @@ pub(crate) fn load(then: Callback<bool>) {
             closing::load(texts);
             listings::files::load(texts);
             mistakes::load(texts);
+            stories::load(texts);
             drafts::load(texts);
             purposes::load(texts);
         }

@@ -59,7 +59,7 @@ pub(super) fn run(entry: &'static Entry, seed: u64) -> Timeline {
 /// Chooses a script whose requests are rules: from the protocol's story, or among its built-in scripts.
 fn opening(entry: &'static Entry, dice: &mut Pcg32) -> Script {
     let first_line = format!("run {}/{}\n", entry.arena.id, entry.id);
-    let stories = entry.story().unwrap_or_default().split("\n\n");
+    let stories = faultline_lessons::stories::text(entry).unwrap_or_default().split("\n\n");
     let stories = stories.filter_map(|story| Some(&story[story.find(&first_line)?..]));
     let built_in = faultline_lessons::scripts::BUILT_IN.iter().map(|script| script.text);
     let texts = stories.chain(built_in.filter(|text| text.contains(&first_line)));

@@ -121,9 +121,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .formation(Formation::Chain),
 ];
 
-pub(super) const STORIES: &[&str] =
-    &[include_str!("primary-backup.story"), include_str!("chain-replication.story")];
-
 pub(crate) use words::NOTES;
 
 #[derive(Clone, Copy, Debug)]

@@ -68,6 +68,4 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .by_majority()
 .dialect(&super::dialects::BALLOTS)];
 
-pub(super) const STORIES: &[&str] = &[include_str!("multi-paxos.story")];
-
 pub(crate) use words::NOTES;

@@ -68,6 +68,4 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     shows("back-off off", Law::EVERY_DEPOSIT_IS_SETTLED).with(&["ask-again 100ms"]),
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("paxos.story")];
-
 pub(crate) use words::NOTES;

@@ -178,8 +178,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         .of(&["replica-a", "replica-b", "replica-c"]),
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("raft.story")];
-
 pub use words::NOTES;
 
 /// The settings of a run: which of Raft's rules the servers keep, and which extensions they use.

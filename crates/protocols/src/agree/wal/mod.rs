@@ -76,6 +76,4 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     "checkpoint without fsync",
 )])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("write-ahead-log.story")];
-
 pub(crate) use words::NOTES;

@@ -90,6 +90,4 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .by_majority()
 .dialect(&super::dialects::EPOCHS)];
 
-pub(super) const STORIES: &[&str] = &[include_str!("zab.story")];
-
 pub(crate) use words::NOTES;

@@ -56,9 +56,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .assuming(&[PAYMENT_IS_RETRIED]),
 ];
 
-pub(super) const STORIES: &[&str] =
-    &[include_str!("cached-decision.story"), include_str!("cache-aside.story")];
-
 pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,

@@ -80,8 +80,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .assuming(&[PAYMENT_IS_RETRIED]),
 ];
 
-pub(super) const STORIES: &[&str] = &[include_str!("leases.story"), include_str!("stampede.story")];
-
 pub(crate) use words::NOTES;
 
 /// The lifetime of a lease, in seconds like all of memcached's times. After it, another client can get a lease.

@@ -61,8 +61,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .assuming(&[PAYMENT_IS_RETRIED])
 .only_costly(&["place modulo"])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("several-nodes.story")];
-
 pub(crate) use words::NOTES;
 
 #[derive(Debug)]

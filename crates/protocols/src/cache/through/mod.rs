@@ -48,8 +48,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     "write-behind without a log",
 )])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("write-through.story")];
-
 pub(crate) use words::NOTES;
 
 /// The workload without `exptime`, as nothing expires in this cache.

@@ -90,8 +90,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     shows("event before-commit", Law::MONEY_IS_CONSERVED).under(&[Fault::Drop, Fault::Crash])
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("card.story")];
-
 pub(crate) use words::NOTES;
 
 /// An idempotency key, or the id of an event.

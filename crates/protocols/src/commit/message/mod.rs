@@ -127,6 +127,4 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 ])
 .assuming(&[words::SYNC_FLUSH])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("message.story")];
-
 pub(super) use words::NOTES;

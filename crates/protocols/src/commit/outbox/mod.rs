@@ -80,8 +80,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     .with(&["transfers 2"])
     .under(&[Fault::Pause])])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("outbox.story")];
-
 pub(crate) use words::NOTES;
 
 /// An event's number.

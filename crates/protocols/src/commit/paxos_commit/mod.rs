@@ -95,8 +95,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     .under(&[Fault::Crash])
     .of(&["transfers"])])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("paxos-commit.story")];
-
 pub(crate) use words::NOTES;
 
 const OTHERS: [&str; 4] = ["transfers-b", "transfers-c", "transfers-d", "transfers-e"];

@@ -109,8 +109,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     ]),
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("percolator.story")];
-
 pub(crate) use words::NOTES;
 
 /// The time after which a waiting reader considers a lock abandoned.

@@ -69,8 +69,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .dialect(&DIALECT)
 .assuming(&[BANKS_REMEMBER, REFUSAL_IS_FINAL, CUSTOMER_ASKS_AGAIN, ONE_AT_A_TIME])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("python.story")];
-
 pub(super) const NOTES: Notes = notes!("commit/python");
 
 const BANKS_REMEMBER: Assumption = Assumption {

@@ -163,9 +163,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     ]),
 ];
 
-pub(super) const STORIES: &[&str] =
-    &[include_str!("saga.story"), include_str!("saga-choreographed.story")];
-
 pub(crate) use words::NOTES;
 
 /// Lists the banks in the order of the saga's steps.

@@ -83,8 +83,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 )
 .weaknesses(&[weakness(SpotFault::LostMessage, Machine::Coordinator, "dirty write")])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("seata-at.story")];
-
 pub(crate) use words::NOTES;
 
 /// A packet with the id of its transfer, which Seata calls a global transaction.

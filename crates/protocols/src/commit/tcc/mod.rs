@@ -81,8 +81,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 )
 .weaknesses(&[weakness(SpotFault::LostMessage, Machine::Coordinator, "non-idempotent Confirm")])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("tcc.story")];
-
 pub(crate) use words::NOTES;
 
 /// A message between the manager and a bank.

@@ -86,8 +86,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Coordinator, "blocking")])
 .workloads(&[shows("", Law::A_TRANSFER_IS_ATOMIC).under(&[Fault::Cut, Fault::Cut])])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("three-phase.story")];
-
 pub(crate) use words::NOTES;
 
 /// How long a coordinator waits for the banks.

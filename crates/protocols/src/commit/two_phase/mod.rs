@@ -115,8 +115,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     .under(&[Fault::Crash, Fault::Drop, Fault::Delay])
     .of(&["transfers"])])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("two-phase.story")];
-
 pub(crate) use words::NOTES;
 
 /// How long the coordinator waits for votes, and at first for acknowledgements.

@@ -83,8 +83,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 ])
 .assuming(&[NO_LATE_WORK])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("xa.story")];
-
 const NO_LATE_WORK: Assumption = Assumption {
     with: &["recovery skips-running"],
     text: Text::new(

@@ -88,8 +88,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 )
 .weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Worker, "orphaned lock")])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("deadlock.story")];
-
 pub(crate) use words::NOTES;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

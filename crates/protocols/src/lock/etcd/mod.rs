@@ -88,8 +88,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         ),
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("etcd.story")];
-
 pub(crate) use words::NOTES;
 
 #[derive(Clone, Debug)]

@@ -97,8 +97,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 ])])
 .assuming(&[words::ATOMIC_APPEND])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("file.story")];
-
 pub(crate) use words::NOTES;
 
 /// What a worker does about a file whose owner may be dead.

@@ -90,12 +90,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .among_peers(),
 ];
 
-pub(super) const STORIES: &[&str] = &[
-    include_str!("ricart-agrawala.story"),
-    include_str!("lamport.story"),
-    include_str!("maekawa.story"),
-];
-
 pub use words::NOTES;
 
 /// The minimum and maximum latency between workers, which are in one data centre.

@@ -84,8 +84,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .running(Language::Python)
 .assuming(&[words::RESETS_TAKE_A_SECOND])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("python.story")];
-
 /// The default program, used if the user supplies none.
 static EXAMPLE: LazyLock<Arc<Program>> = LazyLock::new(|| Program::of(recipes::ALL[0].text));
 

@@ -79,8 +79,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     .under(&[Fault::Pause, Fault::Drop])
     .of(&["worker-a"])])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("redis.story")];
-
 pub(crate) use words::NOTES;
 
 /// A lock that is one key in a single Redis server.

@@ -87,8 +87,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         .of(&["redis-1"]),
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("redis-failover.story")];
-
 pub(crate) use words::NOTES;
 
 /// The monitor's index among the servers.

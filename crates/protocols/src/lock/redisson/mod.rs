@@ -86,8 +86,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     shows("renews-until count-0", Law::EVERY_ORDER_IS_SETTLED).under(&[Fault::Drop, Fault::Drop]),
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("redisson.story")];
-
 pub(crate) use words::NOTES;
 
 /// The maximum number of retries of a request: Redisson's `retryAttempts`.

@@ -83,8 +83,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .weaknesses(&[weakness(SpotFault::Pause(Span::s(40)), Machine::Worker, "stale lock holder")])
 .formation(Formation::Masters)];
 
-pub(super) const STORIES: &[&str] = &[include_str!("redlock.story")];
-
 pub(crate) use words::NOTES;
 
 /// How long a client waits for the masters: the upper end of the manual's example for a lease of 10 s.

@@ -80,8 +80,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         .after("at 0s submit order 42\nat 1s jump worker-b +90s\nplay until 2s"),
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("scheduled.story")];
-
 /// A variant of the arena without the gateway. It has no trials, since those of the locks need the gateway's requests.
 static ARENA: Arena = Arena {
     laws: &LAWS,

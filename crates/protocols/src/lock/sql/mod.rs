@@ -113,12 +113,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .dialect(&super::none::DIALECT),
 ];
 
-pub(super) const STORIES: &[&str] = &[
-    include_str!("row.story"),
-    include_str!("pessimistic.story"),
-    include_str!("optimistic.story"),
-];
-
 const LOST_REQUEST: &str = "at 0s submit order 42
 when worker-a acquires drop worker-a -> bank
 play until 1s";

@@ -105,9 +105,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     ]),
 ];
 
-pub(super) const STORIES: &[&str] =
-    &[include_str!("zookeeper-ephemeral.story"), include_str!("zookeeper-sequential.story")];
-
 pub(crate) use words::NOTES;
 
 /// Returns the session time-out, clamped to the range that the server grants.

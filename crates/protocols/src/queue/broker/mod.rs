@@ -143,8 +143,6 @@ fn idle_worker(log: &EventLog<'_>) -> Option<Waste> {
     })
 }
 
-pub(super) const STORIES: &[&str] = &[include_str!("celery.story"), include_str!("sharing.story")];
-
 pub(crate) use words::NOTES;
 
 fn open(settings: &Settings, keyed: bool, consumer: Consumer) -> Simulation {

@@ -48,8 +48,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .weaknesses(&[weakness(SpotFault::Pause(Span::s(120)), Machine::Worker, "non-idempotent consumer")])
 .assuming(&[REDIS_KEEPS_ALL])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("bullmq.story")];
-
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
     id: "bullmq",

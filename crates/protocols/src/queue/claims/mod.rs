@@ -70,8 +70,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     shows("heartbeat off", Law::A_TOP_UP_IS_CREDITED_ONCE).with(&["end unconditional", "work 40s"]),
 ])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("claimed-jobs.story")];
-
 pub(crate) use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {

@@ -63,8 +63,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     "side effect outside the transaction",
 )])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("jobs-table.story")];
-
 pub(crate) use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {

@@ -116,8 +116,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     .under(&[Fault::Crash])
     .of(&["worker-a"])])];
 
-pub(super) const STORIES: &[&str] = &[include_str!("kafka.story")];
-
 /// The queue arena, with the events of a consumer group.
 static ARENA: Arena = Arena {
     verbs: &[

@@ -70,9 +70,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
 const LOST_TASK: Weakness =
     weakness(SpotFault::Crash(Span::s(1)), Machine::Worker, "at-most-once delivery");
 
-pub(super) const STORIES: &[&str] =
-    &[include_str!("redis-list.story"), include_str!("redis-reliable.story")];
-
 pub(crate) static ENTRIES: &[Entry] = &[
     Entry {
         arena: &ARENA,

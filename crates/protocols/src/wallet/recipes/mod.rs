@@ -313,26 +313,6 @@ const WEAK_ISOLATION: Weakness =
 const EARLY_UNLOCK: Weakness =
     weakness(SpotFault::SecondRequest, Machine::Worker, "unlock before commit");
 
-pub(super) const STORIES: &[&str] = &[
-    include_str!("check-then-debit.story"),
-    include_str!("read-check-write.story"),
-    include_str!("guarded-update.story"),
-    include_str!("for-update.story"),
-    include_str!("version-column.story"),
-    include_str!("check-constraint.story"),
-    include_str!("process-mutex.story"),
-    include_str!("ledger-sum.story"),
-    include_str!("lock-then-sum.story"),
-    include_str!("one-statement.story"),
-    include_str!("check-then-insert.story"),
-    include_str!("unique-request.story"),
-    include_str!("two-refunds.story"),
-    include_str!("opposite-transfers.story"),
-    include_str!("unlock-before-commit.story"),
-    include_str!("unlock-after-commit.story"),
-    include_str!("sql.story"),
-];
-
 static DEADLOCKING: Dialect = Dialect { waste: last_deadlock, ..Dialect::PLAIN };
 
 fn last_deadlock(log: &EventLog<'_>) -> Option<Waste> {
