@@ -1,6 +1,7 @@
-//! Gives the page's programs a longer stack when they are not optimised, as under `make serve` and `trunk serve`.
+//! Links the page's programs when they are not optimised, as under `make serve` and `trunk serve`.
 //!
-//! The parsers limit their depth to what fits into the default of 1 MiB once optimised. Past the stack's end, the tab crashes.
+//! They get a longer stack. The parsers limit their depth to what fits into the default of 1 MiB once optimised. Past the
+//! stack's end, the tab crashes. They lose their functions' names, which would be two thirds of their size.
 
 use std::env;
 
@@ -11,5 +12,11 @@ fn main() {
     let is = |name: &str, value: &str| env::var(name).is_ok_and(|found| found == value);
     if is("CARGO_CFG_TARGET_ARCH", "wasm32") && is("OPT_LEVEL", "0") {
         println!("cargo::rustc-link-arg=-zstack-size={STACK_BYTES}");
+        println!("cargo::rerun-if-env-changed=FAULTLINE_NAMES");
+        if is("DEBUG", "false") && env::var_os("FAULTLINE_NAMES").is_none() {
+            println!("cargo::rustc-link-arg-bins=--strip-all");
+            // It tells wasm-bindgen what the browser's engine must have anyway.
+            println!("cargo::rustc-link-arg-bins=--keep-section=target_features");
+        }
     }
 }

@@ -6,8 +6,8 @@ const { browser, node, worker } = require("globals");
 
 export default [
   require("@eslint/js").configs.recommended,
-  { files: ["static/**", "editor/**", "tools/manual/**"], languageOptions: { globals: { ...browser, ...worker } } },
-  { ignores: ["static/**", "editor/**", "tools/manual/**"], languageOptions: { globals: node } },
+  { files: ["static/**", "editor/**", "tools/manual/**", "tools/stand-in.js"], languageOptions: { globals: { ...browser, ...worker } } },
+  { ignores: ["static/**", "editor/**", "tools/manual/**", "tools/stand-in.js"], languageOptions: { globals: node } },
   // These hand functions to the browser.
   { files: ["tests/page/**"], languageOptions: { globals: browser } },
 ];

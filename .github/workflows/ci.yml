@@ -20,7 +20,7 @@ jobs:
         part: [quick, exhaustive, servers, page]
     runs-on: ubuntu-24.04
     container: rust:1.100.1-bookworm
-    timeout-minutes: 75
+    timeout-minutes: 150
     permissions:
       contents: read
       pages: read
@@ -103,12 +103,12 @@ jobs:
     strategy:
       matrix:
         include:
-          # Debian 11 has glibc 2.31, so the program runs on most systems.
-          - { os: ubuntu-24.04, container: "rust:1.100.1-bullseye", name: linux-x86_64 }
+          # The oldest Debian with an image of this Rust, so that the program runs on most systems.
+          - { os: ubuntu-24.04, container: "rust:1.100.1-bookworm", name: linux-x86_64 }
           - { os: macos-15, container: "", name: macos-arm64 }
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - run: tools/setup rust

@@ -5,7 +5,7 @@
 //! clause that is not modelled is refused and cannot be overlooked.
 //!
 //! The tree has names and types resolved, so the page's program needs no parser: the built-in files are stored
-//! as trees, and `faultline-sql` is loaded for any other text.
+//! as trees, and the program `faultline-sql` is loaded for any other text.
 
 mod clauses;
 mod clock;

@@ -85,6 +85,7 @@ fn build(work: &Path) -> io::Result<()> {
         .args(["tools/preview", "build", "site"])
         .current_dir(work)
         .env("CARGO_TARGET_DIR", work.join("target"))
+        .env("CARGO_INCREMENTAL", "0") // nothing is compiled twice
         .env_remove("RUSTFLAGS") // meant for native code
         .stdin(Stdio::null())
         .stdout(io::stderr()) // standard output may be JSON
