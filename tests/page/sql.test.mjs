@@ -168,6 +168,19 @@ test("SQL that is not simulated is refused at its line, and survives a reload", 
   await close();
 });
 
+test("a refusal is in sight, also after the earlier answer was scrolled", async () => {
+  const { page, close } = await site.open({ ...FIRST, width: 1366, height: 650 });
+  await goTo(page, "code/sql");
+  await editorIn(page).fill(STOCK);
+  await button(page, "Try every order").click();
+  await button(page, "Copy as Markdown").scrollIntoViewIfNeeded();
+  await page.locator(".code-answer").evaluate((answer) => answer.scrollTo(0, answer.scrollHeight));
+  await editorIn(page).fill(STOCK.replace("SET left_over", "SET leftover"));
+  await button(page, "Try every order").click();
+  await expect(page.locator(".troubles li")).toBeInViewport();
+  await close();
+});
+
 test("the lesson ends with its three cures beside the mistake", async () => {
   const { page, close } = await site.open({ ...FIRST, path: "#lesson-double-spend-7" });
   const lesson = page.locator(".lesson");

@@ -83,6 +83,12 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
     let (misspelt, untested) = &*checked;
     let refusal = refused.as_ref().filter(|refusal| *text == refusal.text && misspelt.is_empty());
     let troubles = refusal.map_or(misspelt, |refusal| &refusal.troubles);
+    // A refusal stands above the earlier answer, which may have been scrolled.
+    use_effect_with((answer.clone(), refusal.is_some()), |(answer, is_refused)| {
+        if *is_refused && let Some(answer) = answer.cast::<HtmlElement>() {
+            answer.set_scroll_top(0);
+        }
+    });
 
     let accepted = use_state(|| None);
     let markers = Markers::of(editor, text, lang, &accepted);
