@@ -228,7 +228,7 @@ fn the_page_keeps_its_layers_and_only_the_shell_knows_its_state() {
 
 #[test]
 fn the_diagram_of_the_architecture_shows_every_crate_and_only_real_dependencies() {
-    let page = read(&path("ARCHITECTURE.md"));
+    let page = read(&path("ARCHITECTURE.md")).replace(" -.-> ", " --> ");
     let arrows: Vec<_> = page.lines().filter_map(|line| line.trim().split_once(" --> ")).collect();
     for (user, used) in &arrows {
         let folder = if *user == "app" { path("") } else { path("crates").join(user) };
