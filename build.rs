@@ -1,7 +1,9 @@
 //! Links the page's programs when they are not optimised, as under `make serve` and `trunk serve`.
 //!
 //! They get a longer stack. The parsers limit their depth to what fits into the default of 1 MiB once optimised. Past the
-//! stack's end, the tab crashes. They lose their functions' names, which would be two thirds of their size.
+//! stack's end, the tab crashes.
+//!
+//! Their functions' names are left out, as those would be two thirds of the page's program.
 
 use std::env;
 
@@ -15,7 +17,7 @@ fn main() {
         println!("cargo::rerun-if-env-changed=FAULTLINE_NAMES");
         if is("DEBUG", "false") && env::var_os("FAULTLINE_NAMES").is_none() {
             println!("cargo::rustc-link-arg-bins=--strip-all");
-            // It tells wasm-bindgen what the browser's engine must have anyway.
+            // wasm-bindgen reads this section to learn which features of WebAssembly the program uses.
             println!("cargo::rustc-link-arg-bins=--keep-section=target_features");
         }
     }
