@@ -1,9 +1,9 @@
 //! Passes work to the interpreters and to the parser of SQL, which are programs of their own in a browser.
 
+use faultline_arenas::program;
+use faultline_arenas::wallet;
 use faultline_engine::words::Lang;
 use faultline_kernel::services::redis::lua;
-use faultline_protocols::program;
-use faultline_protocols::wallet;
 use faultline_python_calls::write_request;
 use faultline_python_calls::{Paused, Reply};
 use js_sys::{Function, Reflect, Uint8Array};

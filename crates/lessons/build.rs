@@ -13,7 +13,7 @@ mod fix_line;
 const SCRIPTS: &str = "src/scripts";
 /// The folder that is searched for listings and mistakes, as each is stored beside its protocol.
 const PROTOCOLS: &str = "../protocols/src";
-const GLOSSARY: &str = "../protocols/src/glossary";
+const GLOSSARY: &str = "../engine/src/words/glossary";
 const QUERIES: &str = "src/queries";
 const LEVELS: &str = "src/levels/levels.txt";
 const CLOSING: &str = "src/closing.txt";

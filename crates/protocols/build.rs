@@ -1,76 +1,18 @@
-//! Generates the protocols' `NOTES` from the glossary, and the list of the Wallet arena's SQL files.
-
-// `format.rs` imports `faultline_kernel::text`. This alias resolves that to the copy below.
-extern crate self as faultline_kernel;
-
-#[allow(dead_code, unreachable_pub, reason = "the library uses the rest")]
-#[path = "src/glossary/format.rs"]
-mod glossary;
+//! Generates the list of the Wallet arena's SQL files.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
-/// A minimal copy of the kernel's `text` module. As a build dependency, the kernel would be compiled twice.
-mod text {
-    #[derive(Clone, Copy, Debug, PartialEq)]
-    pub(crate) struct Text {
-        pub(crate) en: &'static str,
-        pub(crate) zh: &'static str,
-    }
-
-    impl Text {
-        pub(crate) const fn new(en: &'static str, zh: &'static str) -> Text {
-            Text { en, zh }
-        }
-    }
-}
-
 fn main() -> io::Result<()> {
     let out = PathBuf::from(env::var("OUT_DIR").map_err(io::Error::other)?);
     let is_page = env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32");
-    let is_loaded_later = is_page && env::var_os("CARGO_FEATURE_BROWSER").is_some();
-    // `cfg(small)` marks the size-optimised release build of the page. It is not set for the web worker.
-    println!("cargo::rustc-check-cfg=cfg(small)");
-    if is_loaded_later && env::var("OPT_LEVEL").is_ok_and(|level| level == "z") {
-        println!("cargo::rustc-cfg=small");
-    }
-    write_glossary(&out, is_loaded_later)?;
-    fs::write(out.join("recipes.rs"), recipes(is_loaded_later)?)
+    fs::write(out.join("recipes.rs"), recipes(is_page)?)
 }
 
-/// Joins the `.terms` files, and lists each module's limits and terms for its `NOTES`.
-fn write_glossary(out: &Path, is_loaded_later: bool) -> io::Result<()> {
-    println!("cargo::rerun-if-changed=src/glossary");
-    let mut joined = String::new();
-    for path in paths("src/glossary")? {
-        if path.extension().is_some_and(|extension| extension == "terms") {
-            joined += &fs::read_to_string(path)?;
-        }
-    }
-    fs::write(out.join("glossary.terms"), if is_loaded_later { "" } else { &joined })?;
-    let mut lists = BTreeMap::<&str, [String; 2]>::new();
-    let glossary = glossary::read(joined.leak());
-    for (module, limit) in glossary.limits {
-        let _ = writeln!(lists.entry(module).or_default()[0], "{limit:?},");
-    }
-    for term in glossary.terms {
-        let list = &mut lists.entry(term.module).or_default()[1];
-        let _ = writeln!(list, "({:?}, {:?}),", term.name, term.meaning);
-    }
-    for (module, lists) in lists {
-        let [limits, terms] = if is_loaded_later { Default::default() } else { lists };
-        let folder = out.join("terms").join(module);
-        fs::create_dir_all(&folder)?;
-        let notes = format!("Notes {{ limits: &[{limits}], glossary: &[{terms}] }}");
-        fs::write(folder.join("notes.rs"), notes)?;
-    }
-    Ok(())
-}
-
-/// Generates the list of the Wallet arena's SQL files, each with its parsed form from `parsed.txt`, so that the page
-/// can run them without the parser. A test in `wallet/source.rs` keeps `parsed.txt` up to date.
+/// Lists the files, each with its parsed form from `parsed.txt`, so that the page
+/// can run them without the parser. A test in `wallet/files.rs` keeps `parsed.txt` up to date.
 fn recipes(is_page: bool) -> io::Result<String> {
     const FOLDER: &str = "src/wallet/recipes";
     // The folder has stories and listings too, which the page's program lacks. A new recipe gets there by `parsed.txt`.
@@ -83,7 +25,7 @@ fn recipes(is_page: bool) -> io::Result<String> {
         let Some(name) = name.to_str().and_then(|name| name.strip_suffix(".sql")) else { continue };
         println!("cargo::rerun-if-changed={}", file.display());
         let text = fs::read_to_string(&file)?;
-        // A new file has no line in `parsed.txt` until the test in `wallet/source.rs` has been built and run.
+        // A new file has no line in `parsed.txt` until the test in `wallet/files.rs` has been built and run.
         let read = parsed.get(name).unwrap_or(&"[&[], &[]]");
         let _ = writeln!(list, "File {{ name: {name:?}, text: {text:?}, read: {read} }},");
     }

@@ -1,5 +1,7 @@
 //! The laboratory's web worker: passes messages to the runner and back, and lets it work in between.
 
+use faultline_protocols as _;
+
 fn main() {
     if cfg!(target_arch = "wasm32") {
         worker::serve();

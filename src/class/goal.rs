@@ -1,5 +1,6 @@
 //! A lesson's goal in a class: its slides, a student's move, and the server's count of the tries.
 
+use faultline_arenas::wording::next_statement;
 use faultline_engine::Timeline;
 use faultline_engine::explain::weak_spots::Spot;
 use faultline_engine::run::turns;
@@ -7,7 +8,6 @@ use faultline_engine::script::{Variation, VariationUse};
 use faultline_engine::words::Text;
 use faultline_kernel::{NodeId, Refusal};
 use faultline_lessons::{FaultGoal, GoalTry, LessonState};
-use faultline_protocols::wording::next_statement;
 use serde::{Deserialize, Serialize};
 
 use super::screen::Bilingual;

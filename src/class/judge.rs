@@ -3,6 +3,7 @@
 //!
 //! Both the class's server and the page that collects homework use this module.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::fix::same_run;
 use faultline_engine::replay::interference;
 use faultline_engine::run::news::is_fault_or_repair;
@@ -12,7 +13,6 @@ use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{Move, Script, Timeline, Until};
 use faultline_lessons::exercise::{Exercise, ExerciseKind};
 use faultline_lessons::{Lesson, break_it};
-use faultline_protocols::ledger::Law;
 use serde::{Deserialize, Serialize};
 
 use super::exercise::Work;

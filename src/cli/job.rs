@@ -4,6 +4,7 @@ use std::fs;
 use std::time::Instant;
 
 use clap::Args;
+use faultline_arenas::program::Language;
 use faultline_engine::explain::what_if::Sweep;
 use faultline_engine::measure::rush::RushHour;
 use faultline_engine::words::Lang;
@@ -20,7 +21,6 @@ use faultline_lab::tracks::TracksAsk;
 use faultline_lab::weak_spots::SpotsAsk;
 use faultline_lab::{Ask, Command, Runner, Shown};
 use faultline_lessons::mistakes::{diagnose_verdict, spot_plan};
-use faultline_protocols::program::Language;
 use serde::de::DeserializeOwned;
 
 use super::source::{self, Source};

@@ -4,10 +4,10 @@ use std::io::{self, Write};
 
 use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser};
+use faultline_arenas::settings::{Quantity, Range, Switch};
 use faultline_engine::catalog::{self, ARENAS, Entry, Setup};
 use faultline_engine::words::Lang;
 use faultline_engine::words::narrate::protocol_title;
-use faultline_protocols::settings::{Quantity, Range, Switch};
 use serde::Serialize;
 
 use super::{guess, is_for_a_person, write_json};

@@ -6,13 +6,13 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use clap::Args;
+use faultline_arenas::ledger::Verdict;
+use faultline_arenas::program::recording::{Recorder, Recording};
+use faultline_arenas::program::{Lines, Program, RealPython, use_real_python};
 use faultline_engine::Timeline;
 use faultline_engine::explain::why::why;
 use faultline_engine::run::instruction::{Instruction, Move};
 use faultline_engine::script::{Script, judge};
-use faultline_protocols::ledger::Verdict;
-use faultline_protocols::program::recording::{Recorder, Recording};
-use faultline_protocols::program::{Lines, Program, RealPython, use_real_python};
 use faultline_python::cpython::CPython;
 use faultline_python::{Call, Data, Paused, Reply};
 

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use faultline_arenas::ledger::{Law, PaymentId, Verdict};
+use faultline_arenas::simulation::{Event, StepRecord, call_name};
 use faultline_engine::run::undone::Undone;
 use faultline_engine::script::{
     Expectation, LawReport, Lined, Performance, Script, Vocabulary, judge, log_lines,
@@ -11,8 +13,6 @@ use faultline_engine::words::{Lang, anomaly, narrate};
 use faultline_engine::{By, Misfire, Timeline};
 use faultline_kernel::{Action, Fate, NodeId, Seed};
 use faultline_lessons::{Lesson, LessonState};
-use faultline_protocols::ledger::{Law, PaymentId, Verdict};
-use faultline_protocols::simulation::{Event, StepRecord, call_name};
 use serde::{Serialize, Serializer};
 
 #[derive(Serialize)]

@@ -3,11 +3,11 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_arenas::ledger::Verdict;
 use faultline_engine::judge::note_on_gap;
 use faultline_engine::own_code::program::last_exception;
 use faultline_engine::script::{LawReport, Performance, Script, judge};
 use faultline_engine::words::{Lang, narrate};
-use faultline_protocols::ledger::Verdict;
 
 use super::fixes::FixesReport;
 use super::real_python::PythonOption;

@@ -2,7 +2,7 @@
 //!
 //! A line has text in one column only, and results are comments. So whole lines can be pasted into a session.
 
-use faultline_protocols::wallet::transcript::{Passage, Told};
+use faultline_arenas::wallet::transcript::{Passage, Told};
 use faultline_sql::spelling::split;
 use serde::Serialize;
 

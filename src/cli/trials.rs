@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_arenas::trial::{Column, Measure, Trial};
 use faultline_engine::catalog::ARENAS;
 use faultline_engine::measure::costs::{Cost, LockCost};
 use faultline_engine::measure::trials::{Candidate, candidates, comparable};
 use faultline_engine::words::{self, Lang, Text};
-use faultline_protocols::trial::{Column, Measure, Trial};
 use serde::Serialize;
 
 use super::{language, write_json};

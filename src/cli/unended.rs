@@ -1,10 +1,10 @@
 //! What `why` says about a script that stops before its run has ended.
 
+use faultline_arenas::ledger::{Payment, Settlement};
+use faultline_arenas::settings::Value;
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::{Lang, Text, narrate, say};
 use faultline_engine::{Move, Script, Timeline, Until};
-use faultline_protocols::ledger::{Payment, Settlement};
-use faultline_protocols::settings::Value;
 
 /// Says what is still open at the end of `script`, whose run is `run`, and how to see the rest.
 pub(super) fn note(lang: Lang, script: &Script, run: &Timeline) -> String {

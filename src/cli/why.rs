@@ -3,6 +3,8 @@
 use std::io::{self, Write};
 
 use clap::Args;
+use faultline_arenas::ledger::{Law, Verdict};
+use faultline_arenas::wallet;
 use faultline_engine::explain::why::{self, Account, Part};
 use faultline_engine::judge::transfer::TransferChecks;
 use faultline_engine::script::judge;
@@ -13,8 +15,6 @@ use faultline_lab::fix::guilty_mistake;
 use faultline_lessons::listings::Listings;
 use faultline_lessons::mistakes::MistakeKind;
 use faultline_pictures::explanation::{Culprit, Explanation};
-use faultline_protocols::ledger::{Law, Verdict};
-use faultline_protocols::wallet;
 use faultline_sql::spelling;
 use serde::Serialize;
 

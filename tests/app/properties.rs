@@ -1,6 +1,8 @@
 //! What is said about a run is true: checked on 50 seeded runs with several faults in each arena.
 
 use faultline::page::FreePlayMessage;
+use faultline_arenas::ledger::{Law, Verdict};
+use faultline_arenas::settings::Range;
 use faultline_engine::catalog::{self, ARENAS, Arena, Setup};
 use faultline_engine::explain::what_if::{Dial, Sweep};
 use faultline_engine::explain::why::why;
@@ -8,8 +10,6 @@ use faultline_engine::script::judge;
 use faultline_engine::words::{self, Lang, what_if};
 use faultline_engine::{By, Instruction, Rule, Script, Timeline, Trigger, Until};
 use faultline_kernel::{Action, NodeId, Seed, Span};
-use faultline_protocols::ledger::{Law, Verdict};
-use faultline_protocols::settings::Range;
 use faultline_tiers::by_tier;
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg32;

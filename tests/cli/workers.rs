@@ -14,7 +14,7 @@ fn explore(program: &str) -> std::process::Output {
 #[test]
 #[ignore = "thorough"]
 fn one_fault_breaks_what_articles_pass_on_but_not_the_cures() {
-    let recipes = "crates/protocols/src/program/recipes";
+    let recipes = "crates/arenas/src/program/recipes";
     for (program, breaks) in [
         (format!("{recipes}/compare-and-delete.py"), true),
         (format!("{recipes}/redis-py-lock.py"), true),
@@ -98,7 +98,7 @@ fn a_program_can_stand_in_a_script_and_runs_as_it_does_alone() {
 
 #[test]
 fn faults_attach_to_the_calls_of_a_program() {
-    let program = "crates/protocols/src/program/recipes/compare-and-delete.py";
+    let program = "crates/arenas/src/program/recipes/compare-and-delete.py";
     let program = fs::read_to_string(program).expect("a readable program");
     let script = format!(
         "run lock/python\nat 0s submit order 42\nwhen worker-a sleeps pause worker-a 40s\n\

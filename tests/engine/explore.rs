@@ -2,6 +2,8 @@
 
 use crate::common::explored::{self, Case, cases, difference};
 use crate::common::setup;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::{agree, lock};
 use faultline_checker::{self as checker, Why};
 use faultline_engine::explore::{
     Answer, Bounds, Fault, Faults, Outcome, Question, Team, Way, after_script, at_the_start,
@@ -10,8 +12,6 @@ use faultline_engine::explore::{
 use faultline_engine::script::Script;
 use faultline_engine::{Move, Until};
 use faultline_kernel::{NodeId, Seed, Span};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::{agree, lock};
 
 /// Every mistake is found, and every cure is searched through: a test for each file of cases, as that takes a
 /// while.

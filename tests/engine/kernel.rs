@@ -1,10 +1,10 @@
 //! What the kernel and the timeline guarantee, whatever happens in a run.
 
 use crate::common::{THOUSAND_SEEDS, anything, setup, thousand_seeds, wander};
+use faultline_arenas::commit;
+use faultline_arenas::ledger::Law;
 use faultline_engine::{Instruction, Timeline, Until};
 use faultline_kernel::{Action, Fingerprint, InFlight, NodeId, Refusal, Rng, Span, Step};
-use faultline_protocols::commit;
-use faultline_protocols::ledger::Law;
 use proptest::prelude::*;
 
 fn wandered(seed: u64, steps: usize) -> Timeline {

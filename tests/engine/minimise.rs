@@ -1,13 +1,13 @@
 //! Minimised counterexamples still break the law, and contain nothing that could be left out.
 
 use crate::common::{anything, setup, wander};
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock;
 use faultline_engine::explain::minimise::{minimise, without};
 use faultline_engine::replay::rerun::breach;
 use faultline_engine::script::Script;
 use faultline_engine::{Instruction, Move, Timeline, Until};
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::lock;
 use faultline_tiers::sweep;
 
 fn breaks(script: &Script, law: Law) -> bool {

@@ -1,5 +1,6 @@
 //! What a script can break with one fault, the search breaks too, or it names the fault as not tried.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::catalog::{self, Setup};
 use faultline_engine::explore::{
     Bounds, Fault, Faults, Outcome, Question, ScriptFault, after_script, at_the_start, explore,
@@ -7,7 +8,6 @@ use faultline_engine::explore::{
 };
 use faultline_engine::{Script, Timeline};
 use faultline_kernel::{Delivery, Protocol};
-use faultline_protocols::ledger::Law;
 use faultline_tiers::sweep;
 
 const ATOMIC: Law = Law::A_TRANSFER_IS_ATOMIC;

@@ -1,5 +1,7 @@
 //! Rush hour: many customers under one schedule of faults, each a run of its own.
 
+use faultline_arenas::PLAYGROUNDS;
+use faultline_arenas::ledger::{Cents, Settlement};
 use faultline_engine::catalog::Setup;
 use faultline_engine::measure::rush::{
     AT_ONCE, Counts, Dot, DotKind, MOST_CUSTOMERS, RushDial, RushHour, RushRow,
@@ -7,8 +9,6 @@ use faultline_engine::measure::rush::{
 use faultline_engine::words::{Lang, rush as words};
 use faultline_engine::{Script, Timeline};
 use faultline_kernel::{Action, Span};
-use faultline_protocols::PLAYGROUNDS;
-use faultline_protocols::ledger::{Cents, Settlement};
 use faultline_tiers::sweep;
 
 const PAUSE: &str = "lock/redis?set=fencing=off&fault=at+20s+pause+worker-a+40s";
@@ -144,7 +144,7 @@ fn a_hundred_dots_open_as_scripts_and_each_run_has_the_outcome_of_its_dot() {
 /// Lists every protocol that has a rush hour, and whether it guarantees something.
 fn offered() -> impl Iterator<Item = (RushHour, bool)> {
     PLAYGROUNDS.iter().flat_map(|playground| {
-        playground.arena.protocols.iter().copied().flatten().filter_map(|entry| {
+        playground.arena.protocols().filter_map(|entry| {
             let line = entry.descriptor().guarantee.as_ref()?;
             Some((RushHour::of(&Setup::of(entry))?, !line.is_none))
         })

@@ -1,5 +1,6 @@
 //! Reads, prints and plays scripts. `script_properties` does so with random ones.
 
+use faultline_arenas::ledger::Verdict;
 use faultline_engine::catalog::{self, Setup};
 use faultline_engine::script::{
     ErrorKind, Found, MOST_BYTES, MOST_LINES, Name, Script, Section, Vocabulary,
@@ -8,7 +9,6 @@ use faultline_engine::{Instruction, Move, MoveError, PlayError, Until};
 use faultline_kernel::text::Lang;
 use faultline_kernel::{Action, NodeId, Refusal, Span};
 use faultline_lessons::scripts::BUILT_IN;
-use faultline_protocols::ledger::Verdict;
 use faultline_tiers::sweep;
 
 const EVERY_LINE: &str = include_str!("../data/every_line.script");

@@ -1,11 +1,11 @@
 //! Printing and reading a script gives the same script, and no text causes a panic.
 
+use faultline_arenas::ledger::{Cents, PaymentId, Verdict};
+use faultline_arenas::lock;
 use faultline_engine::catalog::{self, Setup};
 use faultline_engine::script::{Expectation, Lined, Script};
 use faultline_engine::{Anchor, Instruction, Move, Rule, Trigger, Until};
 use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Seed, Span};
-use faultline_protocols::ledger::{Cents, PaymentId, Verdict};
-use faultline_protocols::lock;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

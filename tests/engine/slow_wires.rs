@@ -1,9 +1,9 @@
 //! Slow wires, as scripts make them.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::explain::why::{Part, why};
 use faultline_engine::{Script, Timeline};
 use faultline_kernel::Span;
-use faultline_protocols::ledger::Law;
 
 const LATE_CHARGE: &str = "run lock/redis\nset fencing off\nset ask-again 25s\nset bank-timeout 60s
     at 0s submit order 42\nat 1s slow worker-a -> bank 40s\nplay until quiet";

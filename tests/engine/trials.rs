@@ -1,18 +1,18 @@
 //! Runs every protocol under the same faults: who charges the customer twice or loses half a transfer, and
 //! who never does.
 
+use faultline_arenas::settings::Settings;
+use faultline_arenas::trial::{Measure, Trial};
 use faultline_engine::measure::costs::Cost;
 use faultline_engine::measure::trials::{Candidate, Fate, candidates, comparable};
 use faultline_kernel::Span;
-use faultline_protocols::settings::Settings;
-use faultline_protocols::trial::{Measure, Trial};
 
 fn locks() -> Vec<Candidate> {
-    candidates(&faultline_protocols::lock::ARENA)
+    candidates(&faultline_arenas::lock::ARENA)
 }
 
 fn between_banks() -> Vec<Candidate> {
-    candidates(&faultline_protocols::commit::ARENA)
+    candidates(&faultline_arenas::commit::ARENA)
 }
 
 fn recommended(id: &str) -> Candidate {
@@ -132,8 +132,7 @@ fn two_that_wait_for_each_other_are_stuck_unless_one_makes_way() {
 
 #[test]
 fn a_cell_leads_to_its_run() {
-    let ending =
-        recommended("none").put_to(&faultline_protocols::lock::ARENA.trials.all[0]).unwrap();
+    let ending = recommended("none").put_to(&faultline_arenas::lock::ARENA.trials.all[0]).unwrap();
     let script = faultline_engine::Script::parse(&ending.script).unwrap();
     let mut run = script.timeline();
     run.play(faultline_engine::Until::Quiet).unwrap();
@@ -212,13 +211,13 @@ fn two_phase_commit_costs_what_its_presumption_says() {
 
 #[test]
 fn a_payment_with_an_unknown_result_is_stuck() {
-    let mut recipes = candidates(&faultline_protocols::wallet::ARENA).into_iter();
+    let mut recipes = candidates(&faultline_arenas::wallet::ARENA).into_iter();
     let guarded = recipes.find(|recipe| recipe.entry.id == "guarded-update").unwrap();
     assert_eq!(fate(&guarded, "reply-lost"), Some(Fate::Stuck));
 }
 
 fn queues() -> Vec<Candidate> {
-    candidates(&faultline_protocols::queue::ARENA)
+    candidates(&faultline_arenas::queue::ARENA)
 }
 
 #[test]
@@ -267,7 +266,7 @@ fn a_slow_worker_holds_up_a_batch_only_if_its_share_is_its_own() {
 }
 
 fn caches() -> Vec<Candidate> {
-    candidates(&faultline_protocols::cache::ARENA)
+    candidates(&faultline_arenas::cache::ARENA)
 }
 
 /// One that stands still with an old balance puts it back, unless the cache asks for a lease or reads itself.

@@ -1,15 +1,15 @@
 //! Explains why laws break: the causes of steps, and what a breach needed.
 
 use crate::common::{anything, setup, wander};
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock;
+use faultline_arenas::simulation::StepRecord;
 use faultline_engine::Timeline;
 use faultline_engine::explain::why::causes::{Causes, Tie};
 use faultline_engine::explain::why::{Part, why};
 use faultline_engine::replay::rerun::{Recipe, StepBudget, breach, retry};
 use faultline_engine::script::Script;
 use faultline_kernel::{Action, Fate, NodeId};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::lock;
-use faultline_protocols::simulation::StepRecord;
 
 fn played(script: &str) -> Timeline {
     let performance = Script::parse(script).expect("a script").play();

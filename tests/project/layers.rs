@@ -22,7 +22,7 @@ const LAYERS: &[(&str, &[Layer])] = &[
         ],
     ),
     ("crates/checker/src", &[("linearizability", &[]), ("parallel", &[]), (CORE, &["parallel"])]),
-    ("crates/protocols/src", &[("glossary", &[]), ("ledger", &[]), (CORE, &["ledger"])]),
+    ("crates/arenas/src", &[("ledger", &[]), (CORE, &["ledger"])]),
     (
         "crates/engine/src",
         &[

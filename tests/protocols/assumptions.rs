@@ -1,8 +1,8 @@
 //! A good result names what it rests on. Each test first shows the damage that comes without that condition.
 
+use faultline_arenas::ledger::{Cents, Claim, Claimed, Law};
 use faultline_engine::Script;
 use faultline_lessons::scripts::find;
-use faultline_protocols::ledger::{Cents, Claim, Claimed, Law};
 
 use crate::common::command::{run, stdout};
 

@@ -1,12 +1,12 @@
 //! What the policies about deadlock promise beyond their golden runs.
 
 use crate::common::{setup, wander};
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock;
+use faultline_arenas::simulation::Simulation;
 use faultline_engine::Timeline;
 use faultline_engine::script::Script;
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::lock;
-use faultline_protocols::simulation::Simulation;
 use proptest::prelude::*;
 
 /// Plays the payment of the order to its end, under these settings and rules.

@@ -1,8 +1,8 @@
 //! What the lock in etcd promises beyond its golden runs.
 
 use crate::common::{anything, as_expected, setup, wander};
+use faultline_arenas::ledger::Law;
 use faultline_engine::Timeline;
-use faultline_protocols::ledger::Law;
 use proptest::prelude::*;
 
 /// The watch is lost with the server's memory; a newer term tells the client, who asks for it again.

@@ -1,10 +1,10 @@
 //! An undo that fails: a saga's refund that is refused, and Seata's rollback of a row that has changed.
 
+use faultline_arenas::ledger::{Cents, Law, Settlement};
 use faultline_engine::explore::Bounds;
 use faultline_engine::words::Lang;
 use faultline_engine::words::narrate::news_of_run;
 use faultline_engine::{Script, Timeline};
-use faultline_protocols::ledger::{Cents, Law, Settlement};
 
 use crate::common::explored::broken_if_faults_end;
 use crate::common::{as_expected, setup};

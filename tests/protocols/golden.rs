@@ -8,9 +8,9 @@ use std::path::PathBuf;
 use std::process::Output;
 
 use crate::common::command::{run, run_script, stdout};
+use faultline_arenas::ledger::{Law, Verdict};
 use faultline_engine::script::{Expectation, Script};
 use faultline_lessons::scripts::{BUILT_IN, BuiltIn};
-use faultline_protocols::ledger::{Law, Verdict};
 use faultline_tiers::sweep;
 
 /// More cures: the script, the cure's name, and what replaces what.

@@ -6,11 +6,11 @@
 
 use std::collections::BTreeMap;
 
+use faultline_arenas::settings::Settings;
 use faultline_checker::{Checker, Expectation, Model, Property, Verdict};
 use faultline_engine::catalog;
 use faultline_kernel::NodeId;
 use faultline_protocols::lock::peers::maekawa::{Client, Maekawa, Message};
-use faultline_protocols::settings::Settings;
 
 /// Workers of which each may want the lock once.
 #[derive(Clone)]

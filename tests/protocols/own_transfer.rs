@@ -1,14 +1,14 @@
 //! `commit/python`: the rules of its banks and its log, what it refuses, and the causes that Why? names.
 
+use faultline_arenas::commit::series::{self, SeriesCause};
+use faultline_arenas::ledger::{Cents, Law, Settlement};
+use faultline_arenas::program::Program;
+use faultline_arenas::program::transfer::{EXAMPLES, is_transfer};
 use faultline_engine::catalog;
 use faultline_engine::own_code::program::{gap, last_exception};
 use faultline_engine::words::Lang;
 use faultline_engine::{Script, Timeline};
 use faultline_pictures::explanation::Explanation;
-use faultline_protocols::commit::series::{self, SeriesCause};
-use faultline_protocols::ledger::{Cents, Law, Settlement};
-use faultline_protocols::program::Program;
-use faultline_protocols::program::transfer::{EXAMPLES, is_transfer};
 
 use crate::common::explored;
 

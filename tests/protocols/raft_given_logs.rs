@@ -1,12 +1,12 @@
 //! Raft from given logs: the figures of the paper, what is refused, and how people type logs.
 
+use faultline_arenas::Role;
+use faultline_arenas::card::Item;
+use faultline_arenas::settings::TypedLog;
 use faultline_engine::script::Script;
 use faultline_engine::words::{Lang, narrate};
 use faultline_engine::{Timeline, Until};
 use faultline_kernel::Span;
-use faultline_protocols::Role;
-use faultline_protocols::card::Item;
-use faultline_protocols::settings::TypedLog;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;

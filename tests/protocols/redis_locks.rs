@@ -2,9 +2,9 @@
 //! and what a majority is.
 
 use crate::common::{anything, setup, wander};
+use faultline_arenas::ledger::Law;
 use faultline_engine::Timeline;
 use faultline_engine::script::{Performance, Script};
-use faultline_protocols::ledger::Law;
 use proptest::prelude::*;
 
 fn play(script: &str) -> Performance {

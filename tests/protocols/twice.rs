@@ -1,5 +1,6 @@
 //! Work that is done twice without a crash: a second click, a job on two servers, a step after its compensation.
 
+use faultline_arenas::ledger::Settlement;
 use faultline_engine::Timeline;
 use faultline_engine::catalog;
 use faultline_engine::explore::{
@@ -7,7 +8,6 @@ use faultline_engine::explore::{
 };
 use faultline_engine::script::Script;
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::Settlement;
 
 const DOUBLE_CLICK: &str = "at 0s submit order 42\nat 200ms submit order 42";
 const CLICK_AFTER_ANSWER: &str = "at 0s submit order 42\nat 20s submit order 42";

@@ -1,13 +1,13 @@
 //! Banks in doubt: for how long, and what an audit costs them.
 
+use faultline_arenas::Role;
+use faultline_arenas::commit::SERVICE;
+use faultline_arenas::ledger::Claimed;
 use faultline_engine::script::Script;
 use faultline_engine::words::Lang;
 use faultline_engine::words::narrate::step_sentence;
 use faultline_engine::{Instruction, Timeline, Until};
 use faultline_kernel::{Action, Span};
-use faultline_protocols::Role;
-use faultline_protocols::commit::SERVICE;
-use faultline_protocols::ledger::Claimed;
 
 fn play(script: &str) -> Timeline {
     let text = format!("run commit/two-phase\n{script}play until quiet\n");

@@ -1,7 +1,7 @@
 //! The recovery job under faults that end. A crash for good blocks every 2PC.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::explore::{Bounds, Fault, Faults};
-use faultline_protocols::ledger::Law;
 
 use crate::common::explored::broken_if_faults_end;
 use crate::common::setup;

@@ -1,10 +1,10 @@
 //! What the locks in ZooKeeper promise beyond their golden runs.
 
 use crate::common::{anything, setup, wander};
+use faultline_arenas::ledger::Law;
 use faultline_engine::script::{Performance, Script};
 use faultline_engine::{Instruction, Timeline, Until};
 use faultline_kernel::{Action, Span};
-use faultline_protocols::ledger::Law;
 use proptest::prelude::*;
 
 fn play(script: &str) -> Performance {

@@ -2,7 +2,7 @@
 
 use faultline_engine::catalog::{self, Setup};
 use faultline_kernel::{Action, NodeId, Outcome, Rng, Seed, Span, Step};
-use faultline_protocols::actor::{System, World};
+use faultline_arenas::actor::{System, World};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use faultline_arenas::cache::event::SHOWS;
+use faultline_arenas::call::{Effect, What};
 use faultline_kernel::text::Text;
-use faultline_protocols::cache::event::SHOWS;
-use faultline_protocols::call::{Effect, What};
 
 use crate::measure::experiment::{Curve, Experiment};
 use crate::{Performance, Timeline};

@@ -2,7 +2,7 @@
 //!
 //! [`catalog`] finds a protocol by its name. A [`Script`] becomes a [`Timeline`], which steps in both directions, and
 //! [`explore`] searches for the faults that break a law. [`words`] says what happened in English and Chinese.
-//! Almost everything reaches a protocol through [`Simulation`](faultline_protocols::simulation::Simulation).
+//! Almost everything reaches a protocol through [`Simulation`](faultline_arenas::simulation::Simulation).
 
 pub mod catalog;
 pub mod experiments;
@@ -19,6 +19,9 @@ pub mod replay;
 pub mod run;
 pub mod script;
 pub mod words;
+
+#[cfg(test)]
+use faultline_protocols as _;
 
 pub use replay::fault::RunFault;
 pub use replay::{Lapse, replay};

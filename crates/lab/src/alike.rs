@@ -1,11 +1,11 @@
 //! The runs that one machine cannot tell from the user's, as the page asks for them and gets them.
 
+use faultline_arenas::program::Language;
 use faultline_engine::explain::alike::Alike;
 use faultline_engine::words::Lang;
 use faultline_engine::words::narrate::alike as words;
 use faultline_engine::{Script, Timeline};
 use faultline_kernel::NodeId;
-use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
 use crate::ask::Shown;

@@ -1,8 +1,8 @@
 //! The page's requests for sheets, and the laboratory's answers.
 
+use faultline_arenas::program::Language;
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
-use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
 use super::sheet::{Sheet, StepRef};

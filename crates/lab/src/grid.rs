@@ -1,11 +1,11 @@
 //! The grid of engines and isolation levels as a job. Each cell leads to its shortest run.
 
+use faultline_arenas::wallet::{self, ENGINE, ISOLATION};
 use faultline_engine::Script;
 use faultline_engine::catalog::Setup;
 use faultline_engine::own_code::grid::{Cell, Limits, Verdict, cells, why_one_engine};
 use faultline_engine::words::{Lang, Text, grid as say, transcript};
 use faultline_pictures::explanation::Explanation;
-use faultline_protocols::wallet::{self, ENGINE, ISOLATION};
 
 use super::ask::Command;
 use super::runner::{Job, Working};

@@ -2,8 +2,8 @@
 
 use std::iter::once;
 
+use faultline_arenas::wallet::transcript::{Told, plain_markdown};
 use faultline_engine::words::{Lang, Text};
-use faultline_protocols::wallet::transcript::{Told, plain_markdown};
 
 use super::sheet::{Block, File, Line, MARKDOWN, Tone};
 

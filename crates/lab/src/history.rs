@@ -1,12 +1,12 @@
 //! The history of a run: its operations as bars, with the verdicts on them.
 
+use faultline_arenas::call::Like;
+use faultline_arenas::ledger::Cents;
 use faultline_engine::Timeline;
 use faultline_engine::figure::Wave;
 use faultline_engine::words::narrate::shown_names;
 use faultline_engine::words::{Lang, Text};
 use faultline_kernel::NodeId;
-use faultline_protocols::call::Like;
-use faultline_protocols::ledger::Cents;
 
 use super::occupancy;
 use super::operations::{Operation, by_object, operations};
@@ -224,7 +224,7 @@ fn only_a_lock_with_a_lease_has_its_failure_blamed_on_the_lease() {
 fn the_history_names_the_nodes_as_the_stage_does() {
     let script = "run commit/two-phase\nsubmit transfer 7\nplay until quiet";
     let history = History::of(&faultline_engine::Script::parse(script).unwrap().play().timeline);
-    let coordinator = faultline_protocols::commit::SERVICE;
+    let coordinator = faultline_arenas::commit::SERVICE;
     assert_eq!(Lang::ALL.map(|lang| history.named(lang, coordinator)), ["coordinator", "协调者"]);
 }
 

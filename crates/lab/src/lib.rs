@@ -52,5 +52,8 @@ mod transcript;
 pub(crate) mod verdict;
 pub mod weak_spots;
 
+#[cfg(test)]
+use faultline_protocols as _;
+
 pub use ask::{Ask, Command, Goal, Report, Shown};
 pub use runner::Runner;

@@ -1,9 +1,9 @@
 //! Counts over a run's time: how many nodes held the lock or worked on a task, and how many requests were open.
 
+use faultline_arenas::ledger::{Claim, Claimed};
 use faultline_engine::Timeline;
 use faultline_engine::figure::{Wave, Waves};
 use faultline_engine::words::{Lang, Text};
-use faultline_protocols::ledger::{Claim, Claimed};
 
 use super::operations::Operation;
 

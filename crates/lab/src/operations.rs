@@ -1,8 +1,8 @@
 //! The operations of a run: each call with its answer.
 
+use faultline_arenas::call::{Call, Passing, What};
 use faultline_engine::Timeline;
 use faultline_kernel::NodeId;
-use faultline_protocols::call::{Call, Passing, What};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Operation {
@@ -70,9 +70,9 @@ pub(crate) fn by_object(operations: &[Operation]) -> Vec<Vec<&Operation>> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_arenas::call::Effect;
     use faultline_engine::Script;
     use faultline_lessons::scripts;
-    use faultline_protocols::call::Effect;
 
     use super::*;
 

@@ -2,6 +2,8 @@
 
 use std::collections::VecDeque;
 
+use faultline_arenas::ledger::Settlement;
+use faultline_arenas::program::Language;
 use faultline_engine::catalog::{self, Entry, Setup};
 use faultline_engine::explain::weak_spots::MOST_PLAYED;
 use faultline_engine::replay::interference::Interference;
@@ -10,8 +12,6 @@ use faultline_engine::words::what_if::UNSETTLED;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{By, RunFault, Script, Timeline};
 use faultline_kernel::{Action, Span};
-use faultline_protocols::ledger::Settlement;
-use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
 use crate::message::Topic;

@@ -1,10 +1,10 @@
 //! Writes a run as Mermaid or as a lesson, or the advice on its program, so that the page need not carry the code.
 //! Also explains a long run, so that the page does not freeze.
 
+use faultline_arenas::program::Language;
 use faultline_engine::Script;
 use faultline_engine::words::{Lang, narrate};
 use faultline_pictures::explanation::Explanation;
-use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
 use crate::ask::Shown;

@@ -1,11 +1,11 @@
 //! The table of an arena's protocols as the page shows it: a glyph for each run, and words where it ends unusually.
 
+use faultline_arenas::trial::Trial;
 use faultline_engine::catalog::{ARENAS, Arena};
 use faultline_engine::measure::costs::Cost;
 use faultline_engine::measure::trials::{Candidate, Ending, Fate, candidates, comparable};
 use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, trials as say};
-use faultline_protocols::trial::Trial;
 
 use crate::footnotes::Footnotes;
 use crate::runner::{Job, Working};

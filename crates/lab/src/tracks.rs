@@ -1,9 +1,9 @@
 //! The coloured tracks of the sliders: how a run ends with each value of each of its numbers.
 
+use faultline_arenas::program::Language;
 use faultline_engine::Timeline;
 use faultline_engine::explain::what_if::{Stretch, Sweep};
 use faultline_engine::words::{Lang, Text, what_if as say};
-use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
 use crate::message::Topic;

@@ -1,7 +1,7 @@
 //! The transcript of a SQL run on a sheet. The worker writes its HTML, to keep this code out of the page's first load.
 
+use faultline_arenas::wallet::transcript::{Exchange, Passage, Told};
 use faultline_engine::words::text::escaped;
-use faultline_protocols::wallet::transcript::{Exchange, Passage, Told};
 
 use super::sheet::Block;
 

@@ -1,11 +1,11 @@
 //! Checks whether an object's history is linearizable against models such as a mutex or a register.
 
+use faultline_arenas::call::{Effect, Like};
 use faultline_checker::linearizability::models::{
     Account, AccountInput, Accounts, AccountsInput, FencedLock, LockInput, Register, RegisterInput,
 };
 use faultline_checker::linearizability::{History, Model, Verdict, check};
 use faultline_engine::Timeline;
-use faultline_protocols::call::{Effect, Like};
 
 use super::operations::Operation;
 

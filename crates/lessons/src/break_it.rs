@@ -3,13 +3,13 @@
 //! The hints give away the first gesture of the lesson's own run, a little at a time. A review's script stores
 //! the gesture that the search finds, so the page need not search.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::catalog::Setup;
 use faultline_engine::replay::interference::{self, Interference};
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate, stage};
 use faultline_engine::{By, Instruction, Rule, Script, Timeline};
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::ledger::Law;
 
 const CRASH: Text = Text::new("Think of a crash.", "想一想：如果有机器崩溃呢？");
 const PAUSE: Text = Text::new("Think of a long pause.", "想一想：如果有进程长时间暂停呢？");

@@ -1,9 +1,9 @@
 //! The choices of a computed question: their names, order and texts.
 
+use faultline_arenas::ledger::Cents;
 use faultline_engine::words::narrate::{list, times};
 use faultline_engine::words::{Lang, Text, say};
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::Cents;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Choice {

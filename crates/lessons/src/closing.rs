@@ -6,10 +6,10 @@
 
 use std::sync::OnceLock;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::Script;
 use faultline_engine::script::Expectation;
 use faultline_kernel::text::Said;
-use faultline_protocols::ledger::Law;
 
 use crate::Lesson;
 

@@ -51,6 +51,9 @@ mod terms;
 mod tests;
 pub mod text;
 
+#[cfg(test)]
+use faultline_protocols as _;
+
 pub use closing::Closing;
 pub use names::Bookmark;
 pub use outcome::Outcome;
@@ -65,13 +68,13 @@ pub use state::{FaultGoal, GoalHint, GoalRecord, GoalTry, Interlude, LeaseSlider
 use std::borrow::Cow;
 use std::sync::{Arc, LazyLock, OnceLock};
 
+use faultline_arenas::Arena;
+use faultline_arenas::ledger::Verdict;
 use faultline_engine::catalog::Setup;
 use faultline_engine::script::{
     Expectation, FixIt, FixableScript, Lined, Part, Script, ScriptErrors,
 };
 use faultline_engine::words::Lang;
-use faultline_protocols::Arena;
-use faultline_protocols::ledger::Verdict;
 
 use crate::scripts::BUILT_IN;
 

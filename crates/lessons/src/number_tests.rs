@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use faultline_arenas::ledger::Cents;
 use faultline_engine::{By, Instruction, Timeline};
 use faultline_kernel::{Action, Jump, Span, TimerChange};
-use faultline_protocols::ledger::Cents;
 use faultline_tiers::sweep;
 
 use crate::rehearsal::Rehearsal;

@@ -1,5 +1,6 @@
 //! How the two runs of a lesson end, and what differs between them.
 
+use faultline_arenas::ledger::{Account, Books, Cents, Law, Verdict};
 use faultline_engine::own_names::Renaming;
 use faultline_engine::replay::interference;
 use faultline_engine::run::news::is_fault_or_repair;
@@ -9,7 +10,6 @@ use faultline_engine::words::narrate::{self, account_name, news_of_run};
 use faultline_engine::words::{Lang, Text, say};
 use faultline_engine::{RunFault, Timeline};
 use faultline_kernel::Action;
-use faultline_protocols::ledger::{Account, Books, Cents, Law, Verdict};
 
 use crate::LessonState;
 use crate::rehearsal::Rehearsal;

@@ -1,8 +1,8 @@
 //! An outline of a lesson's parts, for its author.
 
+use faultline_arenas::settings::Setting;
 use faultline_engine::explain::cures::avoided_mistakes;
 use faultline_engine::words::{Lang, narrate};
-use faultline_protocols::settings::Setting;
 
 use crate::questions::Answer;
 use crate::{Asked, LessonState};

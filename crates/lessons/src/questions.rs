@@ -1,14 +1,12 @@
 //! Predictions: the choices, the right one, and the steps that decided it.
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::{Account, Booked, Books, Cents, Claim, Claimed, Payment, PaymentId};
 use faultline_engine::Index;
 use faultline_engine::script::About;
 use faultline_engine::words::narrate::{span, step_sentence};
 use faultline_engine::words::{Lang, Text, say};
 use faultline_kernel::NodeId;
-use faultline_protocols::Role;
-use faultline_protocols::ledger::{
-    Account, Booked, Books, Cents, Claim, Claimed, Payment, PaymentId,
-};
 
 use crate::choices::{Choice, comes_before, with_truth};
 use crate::rehearsal::Rehearsal;

@@ -2,12 +2,12 @@
 
 use std::mem::discriminant;
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::Books;
 use faultline_engine::run::news::is_fault_or_repair;
 use faultline_engine::script::{Halt, Performance};
 use faultline_engine::{Entry, Instruction, Timeline, Until};
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::Role;
-use faultline_protocols::ledger::Books;
 
 /// A run that was played in advance. The learner sees a copy, which takes the same steps.
 pub(super) struct Rehearsal {

@@ -1,10 +1,10 @@
 //! The nodes at which a run's broken laws show, for the stage and for the figure of Why?.
 
+use faultline_arenas::damage::{self, Mark, Subject};
+use faultline_arenas::ledger::{Fact, Law, PaymentId, Score};
 use faultline_engine::Timeline;
 use faultline_engine::words::stage as words;
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::damage::{self, Mark, Subject};
-use faultline_protocols::ledger::{Fact, Law, PaymentId, Score};
 
 /// Lists the marks at a run's current step, ordered from the most serious law. The list is empty exactly when no law is
 /// broken. A further law is left out if more than `most_nodes` nodes would then be marked.

@@ -1,9 +1,9 @@
 //! The faults of a run as a viewer counts them: links that change together are one fault.
 
+use faultline_arenas::simulation::Health;
 use faultline_engine::run::partition::{Cut, Partition};
 use faultline_engine::{By, Index, Instruction, Timeline};
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::simulation::Health;
 
 /// A fault, or its repair.
 #[derive(Clone, Debug, PartialEq)]

@@ -13,3 +13,6 @@ pub mod scene;
 pub mod slide_fit;
 pub mod stage;
 pub mod typeset;
+
+#[cfg(test)]
+use faultline_protocols as _;

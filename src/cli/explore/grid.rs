@@ -4,6 +4,9 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::time::Instant;
 
+use faultline_arenas::ledger::{self, Law};
+use faultline_arenas::wallet::coverage::Warning;
+use faultline_arenas::wallet::{self, ENGINE, ISOLATION, ROW_COUNT};
 use faultline_checker::Why;
 use faultline_engine::catalog::Setup;
 use faultline_engine::explore::{self, SearchPlan, Way, at_the_start};
@@ -14,9 +17,6 @@ use faultline_engine::own_code::grid::{
 use faultline_engine::script::{Expectation, Lined};
 use faultline_engine::words::{Lang, anomaly, grid as say, transcript};
 use faultline_engine::{Script, Timeline};
-use faultline_protocols::ledger::{self, Law};
-use faultline_protocols::wallet::coverage::Warning;
-use faultline_protocols::wallet::{self, ENGINE, ISOLATION, ROW_COUNT};
 use faultline_sql::spelling;
 use serde::Serialize;
 

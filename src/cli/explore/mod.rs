@@ -10,6 +10,8 @@ use std::path::Path;
 use std::time::Instant;
 
 use clap::Args;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::SHORTEST_SLEEP;
 use faultline_checker::all_threads;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::{self, Entry, Setup};
@@ -25,8 +27,6 @@ use faultline_engine::words::Lang;
 use faultline_engine::words::explore::with_commas;
 use faultline_kernel::{NodeId, Span};
 use faultline_lessons::scripts;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::SHORTEST_SLEEP;
 
 use super::progress::ProgressLine;
 use super::real_python::{PythonOption, recorded};

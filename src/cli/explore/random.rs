@@ -2,11 +2,11 @@
 
 use std::time::Instant;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::Timeline;
 use faultline_engine::explore::{Question, RandomRuns, Way};
 use faultline_engine::words::explore::with_commas;
 use faultline_engine::words::{Lang, survey as say};
-use faultline_protocols::ledger::Law;
 
 use super::report::{ExploreReport, LeftOutReport, bounds_in_words, script};
 use crate::cli::interrupt;

@@ -2,6 +2,8 @@
 
 use std::io::{self, Write};
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::wallet::coverage::Warning;
 use faultline_checker::Why;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
@@ -12,8 +14,6 @@ use faultline_engine::judge::Judge;
 use faultline_engine::own_code::grid::SerialBreach;
 use faultline_engine::words::{Lang, grid, survey as say};
 use faultline_kernel::{NodeId, Span};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::wallet::coverage::Warning;
 use serde::Serialize;
 
 use super::grid::NOT_TESTED;

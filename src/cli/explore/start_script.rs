@@ -1,10 +1,10 @@
 //! The script that a search begins with, and warnings where the search departs from the script.
 
+use faultline_arenas::simulation::Event;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::script::Script;
 use faultline_kernel::Seed;
-use faultline_protocols::simulation::Event;
 
 use crate::cli::real_python::PythonOption;
 use crate::cli::source::{Source, protocol_named};

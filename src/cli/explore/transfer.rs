@@ -2,13 +2,13 @@
 
 use std::time::Instant;
 
+use faultline_arenas::program::transfer::CALLS;
 use faultline_engine::Script;
 use faultline_engine::catalog::Setup;
 use faultline_engine::judge::transfer::{
     Check, Conclusion, TransferAnswer, TransferChecks, bounds,
 };
 use faultline_engine::words::Lang;
-use faultline_protocols::program::transfer::CALLS;
 use serde::Serialize;
 
 use super::ExploreArgs;

@@ -1,11 +1,11 @@
 //! Notices for the user, independent of the language.
 
+use faultline_arenas::settings::SettingError;
 use faultline_engine::script::Unmet;
 use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text};
 use faultline_engine::{Lapse, PlayError};
 use faultline_kernel::Refusal;
-use faultline_protocols::settings::SettingError;
 use serde::{Deserialize, Serialize};
 
 use super::unread_file::UnreadFile;

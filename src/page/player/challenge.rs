@@ -1,11 +1,11 @@
 //! A challenge: you control the network and try to break a law, with as few faults as possible. The
 //! laboratory finds out how few are needed. Or the reverse: the faults are given, and you cure what they break.
 
+use faultline_arenas::ledger::{Law, Verdict};
 use faultline_engine::script::judge;
 use faultline_engine::{Instruction, RunFault, Timeline};
 use faultline_kernel::Action;
 use faultline_lessons::Lesson;
-use faultline_protocols::ledger::{Law, Verdict};
 
 use super::run::Run;
 

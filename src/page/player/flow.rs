@@ -4,12 +4,12 @@
 //! messages that travel together. The leg's steps are taken only when the animation ends, so a
 //! fault applies to the state that the user sees.
 
+use faultline_arenas::card::{Item, Machine};
+use faultline_arenas::simulation::Simulation;
 use faultline_engine::catalog::Setup;
 use faultline_engine::{BranchId, Timeline};
 use faultline_kernel::{Action, InFlight, NodeId, Span};
 use faultline_pictures::key_moments::KeyMoment;
-use faultline_protocols::card::{Item, Machine};
-use faultline_protocols::simulation::Simulation;
 
 use super::pace::SHORTEST_MS;
 

@@ -1,5 +1,9 @@
 //! Checks that the user's Python worker or SQL can run.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::program::transfer::is_transfer;
+use faultline_arenas::settings::Setting;
+use faultline_arenas::wallet;
 use faultline_engine::Timeline;
 use faultline_engine::judge::cannot_tell;
 use faultline_engine::own_code::grid::{all_at_once, is_foreign, refusals};
@@ -8,10 +12,6 @@ use faultline_engine::own_code::program::{
 };
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, grid};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::program::transfer::is_transfer;
-use faultline_protocols::settings::Setting;
-use faultline_protocols::wallet;
 
 use super::run::Run;
 use super::scripts::{self, Trouble};

@@ -1,9 +1,9 @@
 //! The facts of a run that decide how it is played and shown.
 
+use faultline_arenas::program::Language;
 use faultline_engine::words::Lang;
 use faultline_engine::words::narrate::protocol_title;
 use faultline_lessons::{ReviewTask, levels};
-use faultline_protocols::program::Language;
 
 use super::free_play::{Guide, cluster};
 use super::playback::SEEN_REPEATS;

@@ -1,12 +1,12 @@
 //! The page's sentences about runs, from [`faultline_engine::words`].
 
+use faultline_arenas::Arena;
+use faultline_arenas::ledger::{Books, Cents};
 use faultline_engine::own_names::Renaming;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{Lapse, PlayError, RunFault, Timeline};
 use faultline_kernel::{Refusal, Span};
-use faultline_protocols::Arena;
-use faultline_protocols::ledger::{Books, Cents};
 
 use super::run::branch_name;
 use crate::page::base::notice::{Notice, Part, Unreadable};

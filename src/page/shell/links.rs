@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::program;
 use faultline_engine::link;
 use faultline_lessons::drafts::FirstDraft;
 use faultline_lessons::plan::Plan;
-use faultline_protocols::program;
 
 use super::state::State;
 use crate::page::base::notice::Notice;

@@ -3,8 +3,8 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use faultline_arenas::program::Language;
 use faultline_engine::words::Text;
-use faultline_protocols::program::Language;
 use gloo::events::EventListener;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Formats a text: node names get the colours of their cards and lanes, and backticks mark code.
 
+use faultline_arenas::simulation::Simulation;
 use faultline_engine::own_names::Renaming;
 use faultline_engine::words::Lang;
 use faultline_pictures::scene::{GREY, palette};
-use faultline_protocols::simulation::Simulation;
 use web_sys::Element;
 use yew::prelude::*;
 

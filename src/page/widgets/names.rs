@@ -1,7 +1,7 @@
 //! Finds the names of nodes in a text.
 
+use faultline_arenas::simulation::Simulation;
 use faultline_engine::words::{Lang, narrate};
-use faultline_protocols::simulation::Simulation;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part<'t> {

@@ -1,9 +1,9 @@
 //! One ledger, several replicas.
 
+use faultline_arenas::agree::LAWS;
+use faultline_arenas::ledger::Law;
 use faultline_engine::explore::{Bounds, Fault, Faults};
 use faultline_kernel::NodeId;
-use faultline_protocols::agree::LAWS;
-use faultline_protocols::ledger::Law;
 
 use super::{Case, Finds};
 

@@ -1,9 +1,9 @@
 //! Balances that are read through a cache while they change.
 
+use faultline_arenas::cache::LAWS;
+use faultline_arenas::ledger::Law;
 use faultline_engine::explore::{Bounds, Fault, Faults};
 use faultline_kernel::NodeId;
-use faultline_protocols::cache::LAWS;
-use faultline_protocols::ledger::Law;
 
 use super::{Case, Finds};
 

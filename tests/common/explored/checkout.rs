@@ -1,9 +1,9 @@
 //! A shop that must learn of a payment at its provider.
 
+use faultline_arenas::checkout::LAWS;
+use faultline_arenas::ledger::Law;
 use faultline_engine::explore::{Bounds, Fault, Faults};
 use faultline_kernel::NodeId;
-use faultline_protocols::checkout::LAWS;
-use faultline_protocols::ledger::Law;
 
 use super::{Case, Finds};
 

@@ -1,9 +1,9 @@
 //! One transfer, several banks.
 
+use faultline_arenas::commit::{ALL_LAWS, ISOLATED, LAWS, SERVICE};
+use faultline_arenas::ledger::Law;
 use faultline_engine::explore::{Bounds, Fault, Faults};
 use faultline_kernel::NodeId;
-use faultline_protocols::commit::{ALL_LAWS, ISOLATED, LAWS, SERVICE};
-use faultline_protocols::ledger::Law;
 
 use super::{Case, Finds, of_node};
 

@@ -1,9 +1,9 @@
 //! The locks in a database: a row, a row lock, and a version.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock;
 use faultline_engine::explore::{Bounds, Fault, Faults};
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::lock;
 
 use super::{Case, Finds, ONCE, ONE_HOLDER, SAFE, SETTLED, a_worker_crashes};
 

@@ -1,9 +1,9 @@
 //! Two locks, and the policies against deadlock. The first worker holds its first account for
 //! longer than the gateway waits, so the second worker starts at the other one.
 
+use faultline_arenas::lock;
 use faultline_engine::explore::{Bounds, Fault, Faults};
 use faultline_kernel::NodeId;
-use faultline_protocols::lock;
 
 use super::{Case, Finds, ONCE, SAFE, SETTLED};
 

@@ -1,8 +1,8 @@
 //! The lock in etcd: a queue of keys with leases.
 
+use faultline_arenas::lock;
 use faultline_engine::explore::{Bounds, Fault, Faults};
 use faultline_kernel::NodeId;
-use faultline_protocols::lock;
 
 use super::{Case, Finds, ONCE, SAFE, SETTLED, a_worker_crashes};
 

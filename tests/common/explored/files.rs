@@ -1,7 +1,7 @@
 //! The lock file.
 
+use faultline_arenas::lock;
 use faultline_engine::explore::Bounds;
-use faultline_protocols::lock;
 
 use super::{Case, Finds, ONCE, ONE_HOLDER, SAFE, SETTLED, a_worker_crashes};
 

@@ -16,6 +16,7 @@ pub mod redisson;
 pub mod wallet;
 pub mod zookeeper;
 
+use faultline_arenas::ledger::{Law, Verdict};
 use faultline_checker as checker;
 use faultline_engine::catalog::Setup;
 use faultline_engine::explain::minimise::minimise;
@@ -25,7 +26,6 @@ use faultline_engine::explore::{
 };
 use faultline_engine::script::{Script, judge};
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::{Law, Verdict};
 
 use super::setup;
 

@@ -1,8 +1,8 @@
 //! The locks without a server. They depend on what the network promises, and on every worker being
 //! up.
 
+use faultline_arenas::lock;
 use faultline_engine::explore::{Bounds, Fault, Faults};
-use faultline_protocols::lock;
 
 use super::{Case, Finds, ONCE, ONE_HOLDER, SAFE, SETTLED, a_worker_crashes};
 

@@ -1,9 +1,9 @@
 //! A batch of top-ups, worked off by a pool.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::queue::LAWS;
 use faultline_engine::explore::{Bounds, Fault, Faults};
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::queue::LAWS;
 
 use super::{Case, Finds};
 

@@ -1,8 +1,8 @@
 //! The lock in Redis, and none.
 
+use faultline_arenas::lock;
 use faultline_engine::explore::{Bounds, Fault, Faults};
 use faultline_kernel::NodeId;
-use faultline_protocols::lock;
 
 use super::{Case, Finds, ONCE, ONE_HOLDER, SAFE, SETTLED, a_worker_crashes, of_node};
 

@@ -1,7 +1,7 @@
 //! Redisson's lock.
 
+use faultline_arenas::lock;
 use faultline_engine::explore::{Bounds, Fault, Faults};
-use faultline_protocols::lock;
 
 use super::{Case, Finds, ONCE, SAFE, SETTLED, a_worker_crashes};
 

@@ -1,7 +1,7 @@
 //! Two payments from one wallet, in SQL. `tests/cli/sql.rs` has every engine and level without faults.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::explore::Bounds;
-use faultline_protocols::ledger::Law;
 
 use super::{Case, Finds};
 

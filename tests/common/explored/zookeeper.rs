@@ -1,7 +1,7 @@
 //! The locks in ZooKeeper: a node, and a queue of nodes.
 
+use faultline_arenas::lock;
 use faultline_engine::explore::{Bounds, Fault, Faults};
-use faultline_protocols::lock;
 
 use super::{Case, Finds, ONCE, ONE_HOLDER, SAFE, SETTLED, a_worker_crashes};
 

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::Script;
-use faultline_protocols::ledger::Law;
 
 use super::{code_of, python};
 use crate::sql::real_postgres::RealPostgres;

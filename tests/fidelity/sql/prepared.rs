@@ -1,9 +1,9 @@
 //! A bank's promise beside PostgreSQL's prepared transactions.
 
+use faultline_arenas::commit::database::Database;
 use faultline_engine::script::Script;
 use faultline_kernel::NodeId;
 use faultline_kernel::text::Text;
-use faultline_protocols::commit::database::Database;
 use faultline_sql::{Reply, Value};
 
 use super::DEADLOCK_TIMEOUT;

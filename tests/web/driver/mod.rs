@@ -20,6 +20,7 @@ pub(crate) struct Page;
 impl Page {
     /// Loads an address such as `#learn` or `?present`.
     pub(crate) async fn open(address: &str) -> Page {
+        faultline_engine::words::terms::load_built_in();
         tab::clear().await;
         Page.load(address).await;
         Page

@@ -2,25 +2,25 @@
 
 mod draws;
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::{Setting, Settings, Value};
+use faultline_arenas::simulation::Simulation;
 use faultline_kernel::text::Text;
 use faultline_kernel::{Rng, Seed};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::{Setting, Settings, Value};
-use faultline_protocols::simulation::Simulation;
 
-pub use faultline_protocols::{ARENAS, Arena, Entry, Name};
+pub use faultline_arenas::{ARENAS, Arena, Entry, Name};
 
 use crate::own_names::{Nameable, OwnNames, Renaming};
 pub use draws::Draws;
 
 /// Lists the built-in protocols.
 pub fn all() -> impl Iterator<Item = &'static Entry> {
-    ARENAS.iter().flat_map(|arena| arena.protocols).copied().flatten()
+    ARENAS.iter().flat_map(|arena| arena.protocols())
 }
 
 /// Lists the names of the built-in protocols, each with its arena.
 pub fn names() -> impl Iterator<Item = (&'static Arena, &'static Name)> {
-    ARENAS.iter().flat_map(|arena| arena.names.iter().map(|name| (*arena, name)))
+    ARENAS.iter().flat_map(|arena| arena.names().iter().map(|name| (*arena, name)))
 }
 
 /// Finds a built-in protocol: `find("lock", "redis")`.
@@ -30,7 +30,7 @@ pub fn find(arena: &str, id: &str) -> Option<&'static Entry> {
 
 /// Lists every built-in protocol with its name.
 pub fn entries() -> impl Iterator<Item = (&'static Entry, &'static Name)> {
-    ARENAS.iter().flat_map(|arena| arena.protocols.iter().copied().flatten().zip(arena.names))
+    ARENAS.iter().flat_map(|arena| arena.protocols().zip(arena.names()))
 }
 
 /// Finds a law by name in any arena. Laws with the same name count as the same law.
@@ -150,7 +150,7 @@ mod tests {
     #[test]
     fn no_text_has_a_gap_in_it() {
         for entry in all() {
-            let words = format!("{:?} {:?} {:?}", entry.gloss, entry.knobs, entry.arena.notes);
+            let words = format!("{:?} {:?}", entry.gloss, entry.knobs);
             assert!(!words.contains("  "), "{}: {words}", entry.id);
         }
     }

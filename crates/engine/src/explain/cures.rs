@@ -1,10 +1,10 @@
 //! Finds the cure that kept a run's faults from doing harm, by playing them again with each mistake.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::queue::event::RECOGNISES;
+use faultline_arenas::settings::Setting;
+use faultline_arenas::simulation::Event;
 use faultline_kernel::Action;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::queue::event::RECOGNISES;
-use faultline_protocols::settings::Setting;
-use faultline_protocols::simulation::Event;
 
 use super::reduce::reduce;
 use crate::catalog::Setup;
@@ -37,7 +37,7 @@ impl Harm {
 /// others, such as `fencing off`.
 pub fn avoided_mistakes(setup: &Setup) -> Vec<Vec<Setting>> {
     let switches = setup.entry.knobs.switches.iter();
-    let mistakes = |switch: &'static faultline_protocols::settings::Switch| {
+    let mistakes = |switch: &'static faultline_arenas::settings::Switch| {
         let all: Vec<_> =
             switch.values.iter().filter(|it| it.is_mistake).map(|it| switch.at(it)).collect();
         let is_made = all.iter().any(|it| setup.settings.get(it.name) == Some(it.value));

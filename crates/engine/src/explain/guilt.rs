@@ -3,8 +3,8 @@
 //! The question is whether this harm is gone, not whether all is well. After a crash for good, a corrected protocol
 //! may still have to wait.
 
-use faultline_protocols::ledger::{Law, Verdict};
-use faultline_protocols::settings::Setting;
+use faultline_arenas::ledger::{Law, Verdict};
+use faultline_arenas::settings::Setting;
 
 use super::cures::with_settings;
 use super::why::Account;

@@ -3,9 +3,9 @@
 //! The run without it is the one that the user gets by losing the message. So it has the script's later faults, but
 //! not those that were made by hand.
 
+use faultline_arenas::simulation::Sent;
+use faultline_arenas::wording::{Phrase, is_choice};
 use faultline_kernel::{Action, Fate, InFlight, Span};
-use faultline_protocols::simulation::Sent;
-use faultline_protocols::wording::{Phrase, is_choice};
 
 use super::weak_spots::{Baseline, PlayOut, Reduction, SpotFault, SpotOutcome};
 use crate::{By, Instruction, MessageLine, Timeline};

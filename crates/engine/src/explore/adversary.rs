@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use faultline_arenas::actor::World;
+use faultline_arenas::event::Verb;
+use faultline_arenas::ledger::Law;
 use faultline_checker::{Expectation, Model, Property};
-use faultline_protocols::actor::World;
-use faultline_protocols::event::Verb;
-use faultline_protocols::ledger::Law;
 
 use super::asynchronous;
 use super::bounds::Bounds;

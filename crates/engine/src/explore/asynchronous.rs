@@ -14,7 +14,7 @@
 //! link the message may be lost anyway.
 //!
 //! # Laws that are not judged
-//! The search skips laws that [rest on clocks](faultline_protocols::ledger::Law::rests_on_clocks). A lease means nothing without
+//! The search skips laws that [rest on clocks](faultline_arenas::ledger::Law::rests_on_clocks). A lease means nothing without
 //! clocks, and no order is sure to be settled if every event can be put off for ever.
 
 use faultline_kernel::{Action, InFlight, NodeId, Protocol, Step};

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
+pub use faultline_arenas::fault::Fault;
+pub use faultline_arenas::timeouts::Timeouts;
 use faultline_kernel::{NodeId, Span};
-pub use faultline_protocols::fault::Fault;
-pub use faultline_protocols::timeouts::Timeouts;
 
 use crate::catalog::Setup;
 use crate::own_code::program::longest_timer;
@@ -138,7 +138,7 @@ impl Bounds {
 
     /// Returns a value for [`Bounds::within`] with which a fault can outlast every time-out.
     ///
-    /// Takes a [`Setup`] or its [`Settings`](faultline_protocols::settings::Settings). The timers of a Python program are
+    /// Takes a [`Setup`] or its [`Settings`](faultline_arenas::settings::Settings). The timers of a Python program are
     /// included only if a setup is passed.
     pub fn outlasting(timeouts: &impl Timeouts) -> Span {
         let longest = timeouts.longest_timeout();

@@ -5,8 +5,8 @@
 
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
+use faultline_arenas::event::{Event, Happening, Verb};
 use faultline_kernel::{Action, Step};
-use faultline_protocols::event::{Event, Happening, Verb};
 
 /// The numbers of restarts and events in the steps that a search has computed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

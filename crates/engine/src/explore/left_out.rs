@@ -1,7 +1,7 @@
 //! Lists the faults and nodes that a search did not try, so that its answer does not claim too much.
 
+use faultline_arenas::ledger::Law;
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::Law;
 
 use super::bounds::BudgetCost;
 use super::{Bounds, Fault, ScriptFault, Way};

@@ -3,9 +3,9 @@
 //! Both break a liveness law. But once every node has given up on a customer who has paid, no restart helps. The arenas
 //! Lock, Commit, Agree and Cache need no such distinction, because lost money breaks a law there at once.
 
+use faultline_arenas::actor::score;
+use faultline_arenas::ledger::{Fact, Law, Payment, Score, Settlement};
 use faultline_kernel::{Action, Rng, Span};
-use faultline_protocols::actor::score;
-use faultline_protocols::ledger::{Fact, Law, Payment, Score, Settlement};
 
 use super::Finding;
 

@@ -71,10 +71,10 @@ pub(crate) use workloads::search_for;
 
 use std::fmt;
 
+use faultline_arenas::event::Verb;
+use faultline_arenas::ledger::Law;
 use faultline_checker::{Statistics, Why};
 use faultline_kernel::{Seed, Step};
-use faultline_protocols::event::Verb;
-use faultline_protocols::ledger::Law;
 
 use crate::run::timeline::Timeline;
 use any_order::AnyOrder;

@@ -6,10 +6,10 @@
 //! [`Bounds::within`] is then a deadline. The search does not advance to the deadline while a fault is active, and
 //! never treats a run with an active fault as ended.
 
+use faultline_arenas::Role;
+use faultline_arenas::actor::{World, score};
+use faultline_arenas::ledger::{Law, Settlement};
 use faultline_kernel::{Action, Rng, Span, Step};
-use faultline_protocols::Role;
-use faultline_protocols::actor::{World, score};
-use faultline_protocols::ledger::{Law, Settlement};
 
 use super::state::{has_fault_to_end, is_held};
 use super::{Bounds, Fault};

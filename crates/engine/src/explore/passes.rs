@@ -9,7 +9,7 @@
 
 use std::collections::VecDeque;
 
-use faultline_protocols::actor::World;
+use faultline_arenas::actor::World;
 
 use super::{Bounds, Fault, Faults, Question, TimedTask, Way};
 

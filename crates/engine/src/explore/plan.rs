@@ -10,11 +10,11 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::{Claimed, Fact, Law, Score, settled};
 use faultline_checker::Why;
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Span};
-use faultline_protocols::Role;
-use faultline_protocols::ledger::{Claimed, Fact, Law, Score, settled};
 
 use super::loss::for_good;
 use super::workloads::{Mistake, search_for};

@@ -5,9 +5,9 @@
 
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
+use faultline_arenas::Role;
 use faultline_checker::parallel;
 use faultline_kernel::{Action, Fingerprint, NodeId};
-use faultline_protocols::Role;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 

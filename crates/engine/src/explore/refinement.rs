@@ -3,13 +3,13 @@
 
 use std::sync::{Arc, Mutex};
 
+use faultline_arenas::Role;
+use faultline_arenas::actor::World;
+use faultline_arenas::commit::TRANSFER;
+use faultline_arenas::commit::database::{Database, Decision, Transaction};
 use faultline_checker::specs::{ResourceManager, TCommit};
 use faultline_checker::{Checker, Expectation, Model, Property};
 use faultline_kernel::{Action, Fingerprint, NodeId, Rng, Step};
-use faultline_protocols::Role;
-use faultline_protocols::actor::World;
-use faultline_protocols::commit::TRANSFER;
-use faultline_protocols::commit::database::{Database, Decision, Transaction};
 
 use super::adversary::Adversary;
 use super::bounds::{Bounds, Fault, Faults, Way};

@@ -1,8 +1,8 @@
 //! Prepares the run from which a search begins, and converts a counterexample to a script.
 
+use faultline_arenas::actor::score;
+use faultline_arenas::ledger::{Law, Verdict};
 use faultline_kernel::{Action, Seed, Span, Step};
-use faultline_protocols::actor::score;
-use faultline_protocols::ledger::{Law, Verdict};
 
 use super::loss::for_good;
 use super::options::keeps_deadline;

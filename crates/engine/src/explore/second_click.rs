@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use faultline_arenas::actor::World;
 use faultline_kernel::{Action, Protocol, Span};
-use faultline_protocols::actor::World;
 
 use crate::run::instruction::Instruction;
 use crate::run::timeline::Timeline;

@@ -17,9 +17,9 @@
 //!
 //! A FIFO link is never slowed down, for the reason for which none of its messages is [delayed](super::timed).
 
+use faultline_arenas::actor::World;
+use faultline_arenas::ledger::Law;
 use faultline_kernel::{Action, InFlight, Protocol, Rng, Span, Step};
-use faultline_protocols::actor::World;
-use faultline_protocols::ledger::Law;
 
 use super::Found;
 use super::bounds::{Bounds, BudgetCost, Fault, Way};

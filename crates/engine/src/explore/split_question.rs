@@ -12,10 +12,10 @@
 
 use std::cmp::Ordering;
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::Law;
 use faultline_checker::Statistics;
 use faultline_kernel::NodeId;
-use faultline_protocols::Role;
-use faultline_protocols::ledger::Law;
 
 use super::{Answer, Bounds, Fault, Faults, Outcome, Question, Way};
 use crate::run::timeline::Timeline;

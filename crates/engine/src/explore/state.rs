@@ -1,11 +1,11 @@
 //! A state of a search: a world, and what the adversary may still do.
 
+use faultline_arenas::actor::{World, score};
+use faultline_arenas::event::Happening;
+use faultline_arenas::ledger::Law;
 use faultline_kernel::{
     Action, Delivery, InFlight, NodeId, Protocol, Rate, Refusal, Rng, Span, Step,
 };
-use faultline_protocols::actor::{World, score};
-use faultline_protocols::event::Happening;
-use faultline_protocols::ledger::Law;
 
 use super::bounds::{Bounds, Budget, BudgetCost};
 

@@ -1,9 +1,9 @@
 //! Uses random walks to test the properties of the model that the checker relies on.
 
+use faultline_arenas::actor::World;
+use faultline_arenas::ledger::Law;
 use faultline_checker::{Checker, Model, Strategy};
 use faultline_kernel::Protocol;
-use faultline_protocols::actor::World;
-use faultline_protocols::ledger::Law;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 

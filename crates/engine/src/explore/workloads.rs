@@ -1,8 +1,8 @@
 //! Searches for a mistake that the default search misses, using the [`Workload`] that the protocol declares for it.
 
+use faultline_arenas::descriptor::Workload;
+use faultline_arenas::settings::Setting;
 use faultline_kernel::NodeId;
-use faultline_protocols::descriptor::Workload;
-use faultline_protocols::settings::Setting;
 
 use super::bounds::BudgetCost;
 use super::{Bounds, Chosen, Faults, Question, Way, after_script, at_the_start, tries_any_time};

@@ -3,10 +3,10 @@
 //! A fix has one verdict, so nothing here reads the user's run. The attack has its own times and counts, because the
 //! user's might hide the mistake. The wider searches have the user's design, and then their whole setup.
 
+use faultline_arenas::descriptor::Workload;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::{Setting, Value};
 use faultline_kernel::Span;
-use faultline_protocols::descriptor::Workload;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::{Setting, Value};
 
 use crate::Script;
 use crate::catalog::Setup;

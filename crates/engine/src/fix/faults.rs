@@ -58,7 +58,7 @@ pub(super) fn last_change(run: &Timeline) -> Span {
 
 #[cfg(test)]
 mod tests {
-    use faultline_protocols::ledger::Law;
+    use faultline_arenas::ledger::Law;
 
     use super::*;
     use crate::Script;

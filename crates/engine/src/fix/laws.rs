@@ -1,9 +1,9 @@
 //! The laws that a fix must keep, and the checks that stop it from keeping them trivially, such as by paying nobody.
 
+use faultline_arenas::ledger::{Law, Payment, Settlement};
+use faultline_arenas::program::Language;
+use faultline_arenas::wallet;
 use faultline_kernel::{Action, Span};
-use faultline_protocols::ledger::{Law, Payment, Settlement};
-use faultline_protocols::program::Language;
-use faultline_protocols::wallet;
 
 use super::Doubt;
 use crate::catalog::Setup;

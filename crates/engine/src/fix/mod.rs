@@ -11,8 +11,8 @@ mod ruling;
 mod trial;
 mod wider;
 
+use faultline_arenas::ledger::Law;
 use faultline_kernel::Span;
-use faultline_protocols::ledger::Law;
 
 use crate::catalog::Setup;
 use crate::explore::{Bounds, SearchOptions, Way, at_the_start};

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::Formation;
+use faultline_arenas::gateway::MOST_ASKS;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock::workload::ASK_AGAIN;
+use faultline_arenas::settings::{Range, Setting, Value};
 use faultline_kernel::{NodeId, Seed, Span};
-use faultline_protocols::card::Machine;
-use faultline_protocols::descriptor::Formation;
-use faultline_protocols::gateway::MOST_ASKS;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::lock::workload::ASK_AGAIN;
-use faultline_protocols::settings::{Range, Setting, Value};
 
 use super::{FurtherSearch, faults, laws, same_run, wider};
 use crate::catalog::Setup;

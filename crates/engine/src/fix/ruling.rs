@@ -1,10 +1,10 @@
 //! The result of a fix's trial.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::Setting;
+use faultline_arenas::simulation::Simulation;
 use faultline_checker::Why;
 use faultline_kernel::text::Text;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::Setting;
-use faultline_protocols::simulation::Simulation;
 use serde::{Deserialize, Serialize};
 
 use crate::Script;

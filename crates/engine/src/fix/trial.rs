@@ -2,11 +2,11 @@
 
 use std::collections::VecDeque;
 
+use faultline_arenas::descriptor::Workload;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::program::Language;
+use faultline_arenas::settings::{Setting, Value};
 use faultline_checker::Why;
-use faultline_protocols::descriptor::Workload;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::program::Language;
-use faultline_protocols::settings::{Setting, Value};
 
 use super::plan::{Case, Search, SearchRole, differences};
 use super::{

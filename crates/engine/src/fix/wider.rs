@@ -5,10 +5,10 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::descriptor::Workload;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::Value;
 use faultline_kernel::Span;
-use faultline_protocols::descriptor::Workload;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::Value;
 
 use super::plan::{Case, Search, SearchRole};
 use super::{FurtherSearch, laws};

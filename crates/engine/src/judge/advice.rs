@@ -1,9 +1,9 @@
 //! Tells the author of a program what breaks it, in which line, and what cures it.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::program::settings::failure_status;
 use faultline_kernel::NodeId;
 use faultline_kernel::text::fill;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::program::settings::failure_status;
 
 use super::diagnosis::{Diagnosis, Flaw, InjectedFault, LockFate, Retry, diagnose};
 use crate::Timeline;

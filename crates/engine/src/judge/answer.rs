@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::program::settings::KEY_LIFE;
+use faultline_arenas::program::{Coverage, Program};
 use faultline_kernel::text::fill;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::program::settings::KEY_LIFE;
-use faultline_protocols::program::{Coverage, Program};
 
 use super::advice::{advice, cannot_tell, describe_faults};
 use super::diagnosis::diagnose;

@@ -1,11 +1,9 @@
 //! Diagnoses a run in which the user's program breaks a law: finds the faults and the lines that caused the breach.
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock::event::{CALLS_BANK, CALLS_REDIS, CHARGES, DELETES, EXPIRES, GRANTS};
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::Role;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::lock::event::{
-    CALLS_BANK, CALLS_REDIS, CHARGES, DELETES, EXPIRES, GRANTS,
-};
 
 use crate::Timeline;
 use crate::own_code::program::{Raised, denial, exception, last_exception, line_of};

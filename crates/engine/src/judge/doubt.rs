@@ -1,8 +1,8 @@
 //! Detects three flaws for which a search finds no failing run, but which show in a program's requests or source.
 
+use faultline_arenas::program::settings::FAR_ORDERS;
+use faultline_arenas::program::{Coverage, Program};
 use faultline_kernel::text::Text;
-use faultline_protocols::program::settings::FAR_ORDERS;
-use faultline_protocols::program::{Coverage, Program};
 
 /// A reason to answer “cannot tell”, although every line was simulated.
 #[derive(Clone, Copy, Debug)]

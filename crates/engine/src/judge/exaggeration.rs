@@ -1,10 +1,10 @@
 //! Finds out whether a law breaks only because the simulation exaggerates: it stretches short sleeps, can make every
 //! random draw unlucky, and repeats random values. Such a run is no verdict on a program.
 
+use faultline_arenas::ledger::{Law, Verdict};
+use faultline_arenas::program::settings::{CHANCE, DRAWS};
+use faultline_arenas::settings::SHORTEST_SLEEP;
 use faultline_kernel::text::Text;
-use faultline_protocols::ledger::{Law, Verdict};
-use faultline_protocols::program::settings::{CHANCE, DRAWS};
-use faultline_protocols::settings::SHORTEST_SLEEP;
 
 use super::doubt::SuspectedFlaw;
 use crate::Script;

@@ -22,10 +22,10 @@ pub mod transfer;
 
 use std::ptr;
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::program::settings::ORDERS;
+use faultline_arenas::program::{Coverage, Language, Program};
 use faultline_checker::Why;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::program::settings::ORDERS;
-use faultline_protocols::program::{Coverage, Language, Program};
 
 use crate::explore::{
     Answer, Bounds, Faults, Finding, Found, Outcome, PlannedSearch, Purpose, Question, SearchPlan,

@@ -7,17 +7,17 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use faultline_kernel::Span;
-use faultline_kernel::text::Text;
-use faultline_protocols::Role;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::lock::workload::ASK_AGAIN;
-use faultline_protocols::program::Coverage;
-use faultline_protocols::program::settings::{
+use faultline_arenas::Role;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock::workload::ASK_AGAIN;
+use faultline_arenas::program::Coverage;
+use faultline_arenas::program::settings::{
     CARD, CHANCE, CLOCKS, FAR_ORDERS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
 };
-use faultline_protocols::settings::{SHORTEST_SLEEP, Setting};
-use faultline_protocols::simulation::Health;
+use faultline_arenas::settings::{SHORTEST_SLEEP, Setting};
+use faultline_arenas::simulation::Health;
+use faultline_kernel::Span;
+use faultline_kernel::text::Text;
 
 use crate::catalog::Setup;
 use crate::explore::{

@@ -10,8 +10,8 @@
 //!   2 bytes   for each law, a checksum of its name; the highest bit is set if it is broken
 //! ```
 
+use faultline_arenas::ledger::Verdict;
 use faultline_kernel::{Fingerprint, Span, sorted};
-use faultline_protocols::ledger::Verdict;
 use xxhash_rust::xxh3::xxh3_64;
 
 use crate::run::timeline::Timeline;

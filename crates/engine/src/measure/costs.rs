@@ -2,14 +2,14 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_arenas::Role;
+use faultline_arenas::cache::event::READS;
+use faultline_arenas::commit::event::APPLIES;
+use faultline_arenas::ledger::Claimed;
+use faultline_arenas::lock::event::{ACKNOWLEDGES, ACQUIRES, RELEASES, SUBMITS};
+use faultline_arenas::queue::event::CREDITS;
+use faultline_arenas::trial::Measure;
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::Role;
-use faultline_protocols::cache::event::READS;
-use faultline_protocols::commit::event::APPLIES;
-use faultline_protocols::ledger::Claimed;
-use faultline_protocols::lock::event::{ACKNOWLEDGES, ACQUIRES, RELEASES, SUBMITS};
-use faultline_protocols::queue::event::CREDITS;
-use faultline_protocols::trial::Measure;
 
 use super::experiment::csv_of;
 use super::trials::{Candidate, GATEWAY};

@@ -4,12 +4,12 @@
 //! A fault waits for an event (`when worker-a acquires …`), so it hits every protocol at the same
 //! point. A protocol without servers skips the trials that need one.
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::{Law, Payment, Settlement};
+use faultline_arenas::settings::{Setting, Settings};
+use faultline_arenas::trial::Trial;
 use faultline_kernel::NodeId;
 use faultline_kernel::text::Text;
-use faultline_protocols::Role;
-use faultline_protocols::ledger::{Law, Payment, Settlement};
-use faultline_protocols::settings::{Setting, Settings};
-use faultline_protocols::trial::Trial;
 
 use crate::catalog::{self, Arena, Entry, Setup};
 use crate::script::Script;

@@ -1,12 +1,12 @@
 //! The calls that a user's transfer has made to the banks in a run, and what became of each.
 
+use faultline_arenas::Role;
+use faultline_arenas::commit::event::{CALLS, GETS_REFUSAL, TIMES_OUT};
+use faultline_arenas::commit::{SECOND, TRANSFER, Workload};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::program::transfer::{BEGINS, Operation};
+use faultline_arenas::simulation::Event;
 use faultline_kernel::{Fate, NodeId};
-use faultline_protocols::Role;
-use faultline_protocols::commit::event::{CALLS, GETS_REFUSAL, TIMES_OUT};
-use faultline_protocols::commit::{SECOND, TRANSFER, Workload};
-use faultline_protocols::ledger::PaymentId;
-use faultline_protocols::program::transfer::{BEGINS, Operation};
-use faultline_protocols::simulation::Event;
 
 use crate::run::timeline::Timeline;
 

@@ -3,19 +3,19 @@
 //! It compares the customer's answer with the books of each bank, and looks for the call that should have made them
 //! agree. Every sentence states only what the run's events show.
 
-use faultline_kernel::NodeId;
-use faultline_kernel::text::Text;
-use faultline_protocols::Role;
-use faultline_protocols::commit::event::{
+use faultline_arenas::Role;
+use faultline_arenas::commit::event::{
     ACKNOWLEDGES, APPLIES, DROPS, KNOWS_KEY, LOGS, PROMISES, RETURNS, UNDOES,
 };
-use faultline_protocols::commit::{SECOND, TRANSFER};
-use faultline_protocols::event::Verb;
-use faultline_protocols::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
-use faultline_protocols::lock::event::RAISES;
-use faultline_protocols::program::transfer::Operation;
-use faultline_protocols::simulation::Event;
-use faultline_protocols::wording::Phrase;
+use faultline_arenas::commit::{SECOND, TRANSFER};
+use faultline_arenas::event::Verb;
+use faultline_arenas::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
+use faultline_arenas::lock::event::RAISES;
+use faultline_arenas::program::transfer::Operation;
+use faultline_arenas::simulation::Event;
+use faultline_arenas::wording::Phrase;
+use faultline_kernel::NodeId;
+use faultline_kernel::text::Text;
 
 use super::bank_calls::{self, BankCall, origin};
 use super::program::exception;

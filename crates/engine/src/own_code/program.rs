@@ -4,15 +4,15 @@
 
 use std::fmt;
 
+use faultline_arenas::ledger::{Law, Verdict};
+use faultline_arenas::lock::event::{CALLS_BANK, CHARGES, GIVES_UP, RAISES, SUBMITS};
+use faultline_arenas::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};
+use faultline_arenas::program::transfer::is_transfer;
+use faultline_arenas::program::{Language, NOT_PAID, Program};
+use faultline_arenas::settings::Setting;
+use faultline_arenas::wallet::{self, ENGINE};
 use faultline_kernel::text::with_plain_line_ends;
 use faultline_kernel::{Span, TimerChange};
-use faultline_protocols::ledger::{Law, Verdict};
-use faultline_protocols::lock::event::{CALLS_BANK, CHARGES, GIVES_UP, RAISES, SUBMITS};
-use faultline_protocols::program::settings::{HIDDEN_CLOCK, TIME_OF_DAY, UNPAID};
-use faultline_protocols::program::transfer::is_transfer;
-use faultline_protocols::program::{Language, NOT_PAID, Program};
-use faultline_protocols::settings::Setting;
-use faultline_protocols::wallet::{self, ENGINE};
 
 use super::grid::{all_at_once, is_foreign, with_serial_check};
 use crate::catalog::{self, Setup};

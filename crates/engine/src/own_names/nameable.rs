@@ -1,10 +1,10 @@
 //! The things in a world that can get an own name, and the forms in which our texts name them.
 
+use faultline_arenas::ledger::Account;
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::text::{Lang, Text, fill};
 use faultline_kernel::{NodeId, phrase};
-use faultline_protocols::ledger::Account;
-use faultline_protocols::simulation::Simulation;
-use faultline_protocols::wording::Phrase;
 
 /// The names in scripts that are everyday nouns. Chinese texts translate them, so pictures do too.
 const NOUNS: [Text; 7] = [

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::simulation::{OwnWords, Replacement, Simulation};
 use faultline_kernel::sorted;
 use faultline_kernel::text::{Lang, Said, is_chinese};
-use faultline_protocols::ledger::PaymentId;
-use faultline_protocols::simulation::{OwnWords, Replacement, Simulation};
 
 use super::{Nameable, NameableKind, OwnNames};
 

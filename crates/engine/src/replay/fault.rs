@@ -3,9 +3,9 @@
 //! A run records a fault in pieces: a partition is many cuts, and a pause may end by a later `resume`.
 //! Every tool reads the user's fault from this module, so that all tools agree on it.
 
+use faultline_arenas::fault::Fault;
+use faultline_arenas::weakness::SpotFault;
 use faultline_kernel::{Action, NodeId, Span, sorted};
-use faultline_protocols::fault::Fault;
-use faultline_protocols::weakness::SpotFault;
 
 use super::interference::{self, Interference, Source};
 use super::played_out;

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
+use faultline_arenas::card::Machine;
 use faultline_kernel::{Action, NodeId, Refusal, Span};
-use faultline_protocols::card::Machine;
 
 use super::fault::fault_of;
 use super::renumber::Renumbering;

@@ -1,9 +1,9 @@
 //! Translates instructions to another setup, whose nodes and commands have different numbers. They are matched by name.
 
+use faultline_arenas::Role;
+use faultline_arenas::card::Machine;
+use faultline_arenas::simulation::Simulation;
 use faultline_kernel::{Action, InFlight, NodeId};
-use faultline_protocols::Role;
-use faultline_protocols::card::Machine;
-use faultline_protocols::simulation::Simulation;
 
 use crate::run::partition::Partition;
 use crate::{Anchor, Instruction, Rule, Trigger};

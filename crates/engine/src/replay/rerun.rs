@@ -3,8 +3,8 @@
 //! A step that is left out is replaced by one that does nothing. All other steps keep their
 //! numbers, and so their random draws: the two runs are equal until the difference matters.
 
+use faultline_arenas::ledger::{Law, Verdict};
 use faultline_kernel::{Action, Span};
-use faultline_protocols::ledger::{Law, Verdict};
 
 use crate::catalog::Setup;
 use crate::run::instruction::{Instruction, Move, Rule, Until};

@@ -1,7 +1,7 @@
 //! Every kind of fault that a script can make. A search either tries a kind, or lists it as not tried.
 
+use faultline_arenas::fault::Fault;
 use faultline_kernel::{Action, Jump, Rate};
-use faultline_protocols::fault::Fault;
 
 /// Defines [`ScriptFault`] together with the list of its variants, so that the list cannot miss one.
 macro_rules! script_faults {

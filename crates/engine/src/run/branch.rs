@@ -8,8 +8,8 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use faultline_arenas::simulation::{Simulation, StepRecord};
 use faultline_kernel::{Refusal, Seed, Span, Step};
-use faultline_protocols::simulation::{Simulation, StepRecord};
 use litemap::LiteMap;
 
 use super::director::Director;

@@ -1,7 +1,7 @@
 //! Chooses the next step: what is due next, a slow wire's delay, or an instruction whose time has come.
 
+use faultline_arenas::simulation::{Event, Simulation};
 use faultline_kernel::{Action, NodeId, Span, Step, sorted};
-use faultline_protocols::simulation::{Event, Simulation};
 use litemap::LiteMap;
 
 use super::branch::{By, Entry};

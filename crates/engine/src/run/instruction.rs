@@ -2,8 +2,8 @@
 //!
 //! Actions mean the same in every protocol, so scripts and links can be moved to another one.
 
+use faultline_arenas::simulation::{Event, Simulation};
 use faultline_kernel::{Action, InFlight, NodeId, Refusal, Span};
-use faultline_protocols::simulation::{Event, Simulation};
 
 use super::slow::Slow;
 

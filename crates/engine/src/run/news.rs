@@ -1,12 +1,12 @@
 //! Finds the notable steps of a run, called news. Most steps are only heartbeats, retries and acknowledgements.
 
+use faultline_arenas::cache::event::READS;
+use faultline_arenas::commit::event::{FENCES, INSERTS, PUBLISHES, TAKES_OVER};
+use faultline_arenas::ledger::{Claim, Claimed, Score};
+use faultline_arenas::lock::event::{DECLINES, GIVES_UP, KEEPS, REFUSES};
+use faultline_arenas::queue::event::{RECOGNISES, RETURNS};
+use faultline_arenas::simulation::{Event, StepRecord};
 use faultline_kernel::Action;
-use faultline_protocols::cache::event::READS;
-use faultline_protocols::commit::event::{FENCES, INSERTS, PUBLISHES, TAKES_OVER};
-use faultline_protocols::ledger::{Claim, Claimed, Score};
-use faultline_protocols::lock::event::{DECLINES, GIVES_UP, KEEPS, REFUSES};
-use faultline_protocols::queue::event::{RECOGNISES, RETURNS};
-use faultline_protocols::simulation::{Event, StepRecord};
 
 /// The importance of a notable step, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

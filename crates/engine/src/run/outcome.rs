@@ -3,10 +3,10 @@
 //! That includes the ledger, `why`, `what_if` and the comparisons, which replay a run with `replay::played_out`.
 //! `tests/app/properties.rs` checks on seeded runs that they agree.
 
+use faultline_arenas::ledger::{Law, Settlement, Verdict};
+use faultline_arenas::simulation::Health;
+use faultline_arenas::waste::{EventLog, Waste};
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::ledger::{Law, Settlement, Verdict};
-use faultline_protocols::simulation::Health;
-use faultline_protocols::waste::{EventLog, Waste};
 
 use super::play_out::PlayOut;
 use super::timeline::Timeline;

@@ -5,8 +5,8 @@
 
 use std::ops::Range;
 
+use faultline_arenas::card::Machine;
 use faultline_kernel::{Action, NodeId, Span, sorted};
-use faultline_protocols::card::Machine;
 
 use super::branch::{By, Entry};
 use super::instruction::Instruction;

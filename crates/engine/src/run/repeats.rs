@@ -1,7 +1,7 @@
 //! Detects repetitive steps: heartbeats, polls and retries that differ from earlier ones only in their numbers.
 
+use faultline_arenas::simulation::StepRecord;
 use faultline_kernel::{Action, Fingerprint};
-use faultline_protocols::simulation::StepRecord;
 
 /// The number of recent distinct steps that a new step is compared with.
 const REMEMBERED: usize = 64;

@@ -1,7 +1,7 @@
 //! Finds what a message of a run says, and what it replies to.
 
+use faultline_arenas::simulation::Sent;
 use faultline_kernel::Fate;
-use faultline_protocols::simulation::Sent;
 
 use super::index::MessageLine;
 use super::timeline::Timeline;

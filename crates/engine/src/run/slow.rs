@@ -3,9 +3,9 @@
 //! A world knows nothing of them. The step that slows a wire is a delay of [every message](InFlight::every), which
 //! changes no world. Ordinary delays follow, each a step of its own. So slow wires need no variant of `Action`.
 
+use faultline_arenas::simulation::{Simulation, StepRecord};
 use faultline_kernel::world::LONGEST_ROUND;
 use faultline_kernel::{Action, InFlight, NodeId, Protocol, Rng, Span};
-use faultline_protocols::simulation::{Simulation, StepRecord};
 
 /// One direction of a wire, and the delay that it adds to each message. A delay of zero restores normal speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

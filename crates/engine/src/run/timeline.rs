@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::simulation::{Simulation, StepRecord};
 use faultline_kernel::{Action, Fingerprint, Refusal, Rng, Seed, Span, Step};
-use faultline_protocols::simulation::{Simulation, StepRecord};
 
 use super::branch::{Branch, BranchId, By, Entry};
 use super::director::{Choice, Director};

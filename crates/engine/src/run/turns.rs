@@ -1,10 +1,10 @@
 //! Manual scheduling: the user chooses which node runs the next statement, in a protocol whose nodes
-//! [interleave](faultline_protocols::actor::System::interleaving).
+//! [interleave](faultline_arenas::actor::System::interleaving).
 
+use faultline_arenas::simulation::{Health, Simulation};
+use faultline_arenas::wallet::PICK;
+use faultline_arenas::wording::next_statement;
 use faultline_kernel::{Action, NodeId, Refusal, Span};
-use faultline_protocols::simulation::{Health, Simulation};
-use faultline_protocols::wallet::PICK;
-use faultline_protocols::wording::next_statement;
 
 use super::instruction::Instruction;
 use super::timeline::Timeline;

@@ -4,9 +4,9 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::ledger::{Booked, Fact, Law, Payment, PaymentId, Settlement, settled};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-use faultline_protocols::ledger::{Booked, Fact, Law, Payment, PaymentId, Settlement, settled};
 
 use super::index::Posting;
 use super::timeline::Timeline;

@@ -1,6 +1,6 @@
 //! Reads what a script expects of its run.
 
-use faultline_protocols::ledger::{Cents, Verdict};
+use faultline_arenas::ledger::{Cents, Verdict};
 
 use super::Expectation;
 use super::error::{ScriptError, Want};

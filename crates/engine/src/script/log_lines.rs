@@ -1,7 +1,7 @@
 //! `log replica-a 1 1 4`, `term 4` and `down replica-a`: the lines that start a run from [given logs](GivenLogs).
 
-use faultline_protocols::Role;
-use faultline_protocols::settings::{GivenLogs, TypedLog};
+use faultline_arenas::Role;
+use faultline_arenas::settings::{GivenLogs, TypedLog};
 
 use super::error::{ErrorKind, Name, ScriptError, Want};
 use super::vocabulary::unknown;

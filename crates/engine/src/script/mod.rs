@@ -36,9 +36,9 @@ mod words;
 
 use std::str::FromStr;
 
+use faultline_arenas::ledger::{Cents, Law, PaymentId, Verdict};
 use faultline_kernel::NodeId;
 use faultline_kernel::text::Said;
-use faultline_protocols::ledger::{Cents, Law, PaymentId, Verdict};
 
 use crate::catalog::{Entry, Setup};
 use crate::run::instruction::{Move, Rule};

@@ -1,8 +1,8 @@
 //! Finds the interferences of a script's first run that its cured run omits.
 //! With such omissions, the runs are not comparable.
 
+use faultline_arenas::weakness::SpotFault;
 use faultline_kernel::Action;
-use faultline_protocols::weakness::SpotFault;
 
 use super::{Script, Vocabulary};
 use crate::replay::interference::{self, Interference, Source};

@@ -1,8 +1,8 @@
 //! Reads a script line by line, and reports every mistake instead of only the first.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::{GivenLogs, SettingError};
 use faultline_kernel::text::Said;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::{GivenLogs, SettingError};
 
 use super::cure::cure_line;
 use super::error::{ErrorKind, Name, ScriptError, ScriptErrors, Section, Want};

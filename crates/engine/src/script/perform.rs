@@ -2,8 +2,8 @@
 
 use std::fmt;
 
+use faultline_arenas::ledger::{Cents, Law, Verdict};
 use faultline_kernel::{Action, Fingerprint, Refusal};
-use faultline_protocols::ledger::{Cents, Law, Verdict};
 
 use super::print::verdict_word;
 use super::vocabulary::Vocabulary;

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
+use faultline_arenas::ledger::Verdict;
 use faultline_kernel::text::Said;
 use faultline_kernel::{Action, InFlight, Jump, Span};
-use faultline_protocols::ledger::Verdict;
 
 use super::spelling::ENDS;
 use super::task::{self, said};

@@ -1,7 +1,7 @@
 //! Reads the program at the end of a run: the verbatim text after the line `program`.
 
+use faultline_arenas::program::Program;
 use faultline_kernel::text::with_plain_line_ends;
-use faultline_protocols::program::Program;
 
 use super::error::{ErrorKind, ScriptError};
 use super::spelling::{plain, words};

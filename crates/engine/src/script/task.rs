@@ -1,9 +1,9 @@
 //! The texts and questions that a script shows to its reader.
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::{Claimed, Law};
+use faultline_arenas::simulation::Simulation;
 use faultline_kernel::text::Said;
-use faultline_protocols::Role;
-use faultline_protocols::ledger::{Claimed, Law};
-use faultline_protocols::simulation::Simulation;
 
 use super::cure::Cure;
 use super::error::{ErrorKind, Name, ScriptError, Want};

@@ -1,7 +1,7 @@
 //! The names that a script can use in one setup.
 
+use faultline_arenas::ledger::{Law, PaymentId};
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::ledger::{Law, PaymentId};
 
 use super::error::{ErrorKind, Name};
 use super::task::{About, questions};

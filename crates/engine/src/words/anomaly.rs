@@ -1,9 +1,9 @@
 //! Describes a non-serializable result of SQL calls.
 
+use faultline_arenas::actor::World;
+use faultline_arenas::wallet;
+use faultline_arenas::wallet::Anomaly;
 use faultline_kernel::text::fill;
-use faultline_protocols::actor::World;
-use faultline_protocols::wallet;
-use faultline_protocols::wallet::Anomaly;
 
 use crate::words::{Lang, Text};
 

@@ -2,9 +2,9 @@
 //!
 //! The page and the command line answer with `words::survey`.
 
+use faultline_arenas::ledger::Law;
 use faultline_checker::Why;
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::Law;
 
 use super::narrate::list;
 use super::text::fill;

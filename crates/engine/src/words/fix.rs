@@ -1,9 +1,9 @@
 //! Words for Fix it: the goal, the attack, and the answer about a fix.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::{cache, wallet};
 use faultline_checker::Why;
 use faultline_kernel::Action;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::{cache, wallet};
 
 use super::explore::{faults, not_tried, quoted, reason, sep, with_commas};
 use super::narrate::{

@@ -1,10 +1,10 @@
 //! The grid of engines and isolation levels, in words.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::Switch;
+use faultline_arenas::wallet::coverage::Warning;
+use faultline_arenas::wallet::{ENGINE, ISOLATION, Refusal};
 use faultline_kernel::text::fill;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::Switch;
-use faultline_protocols::wallet::coverage::Warning;
-use faultline_protocols::wallet::{ENGINE, ISOLATION, Refusal};
 
 use crate::own_code::grid::{
     Cell, CellSearch, Gap, Limit, SerialBreach, Verdict, answered_and_not,
@@ -309,7 +309,7 @@ pub fn run_found(lang: Lang, cell: &Cell) -> String {
             "这是搜索在 {}（{}）下找到的最短运行。",
         )
     };
-    let titles = [ENGINE, ISOLATION, faultline_protocols::wallet::ROW_COUNT]
+    let titles = [ENGINE, ISOLATION, faultline_arenas::wallet::ROW_COUNT]
         .map(|switch| title(lang, cell.worst(), &switch));
     fill(text.say(lang), &titles)
 }

@@ -6,6 +6,7 @@ pub mod experiment;
 pub mod explore;
 pub mod fix;
 pub mod gesture;
+mod glossary;
 pub mod grid;
 pub mod narrate;
 pub mod repair;

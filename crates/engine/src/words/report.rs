@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_arenas::ledger::{Law, Verdict};
 use faultline_kernel::{Fate, Span};
-use faultline_protocols::ledger::{Law, Verdict};
 
 use super::narrate::{
     misfire_sentence, news_of_run, outcome_in_run, protocol_title, request_name, setting,

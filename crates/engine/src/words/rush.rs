@@ -1,7 +1,7 @@
 //! The words of a rush hour, for the page and the command line.
 
+use faultline_arenas::ledger::Cents;
 use faultline_kernel::Span;
-use faultline_protocols::ledger::Cents;
 
 use super::explore::with_commas;
 use super::terms::PROTOCOL;

@@ -3,9 +3,8 @@
 use std::ops::Range;
 use std::sync::OnceLock;
 
-pub use faultline_protocols::glossary::Term;
-use faultline_protocols::glossary::{self, BUILT_IN, Glossary};
-
+pub use super::glossary::Term;
+use super::glossary::{self, BUILT_IN, Glossary};
 use super::{Lang, Text};
 
 pub const PROTOCOL: Text = Text::new("Protocol", "协议");
@@ -21,10 +20,15 @@ pub fn load(texts: &'static str) {
     }
 }
 
-/// Returns the glossary. The page has none until it is loaded.
+/// Takes the glossary that is compiled in. The page's program stays smaller by not calling this.
+pub fn load_built_in() {
+    GLOSSARY.get_or_init(|| glossary::read(BUILT_IN));
+}
+
+/// Returns the glossary. A browser has none until it is loaded.
 fn glossary() -> Option<&'static Glossary> {
-    if !BUILT_IN.is_empty() {
-        GLOSSARY.get_or_init(|| glossary::read(BUILT_IN));
+    if !cfg!(target_arch = "wasm32") {
+        load_built_in();
     }
     GLOSSARY.get()
 }
@@ -36,7 +40,7 @@ pub fn all() -> &'static [Term] {
 
 /// Lists what the protocols do not model, by arena.
 pub(super) fn limits() -> impl Iterator<Item = Text> {
-    glossary().into_iter().flat_map(|glossary| &glossary.limits).map(|(_, limit)| *limit)
+    glossary().into_iter().flat_map(|glossary| &glossary.limits).copied()
 }
 
 /// A term at its place in a text.
@@ -104,20 +108,21 @@ fn is_inside_word(text: &[u8], at: usize) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use faultline_protocols::{ARENAS, Notes};
-
     use super::*;
     use crate::catalog;
 
-    fn notes() -> impl Iterator<Item = &'static Notes> {
-        ARENAS.iter().flat_map(|arena| arena.notes).copied()
+    #[test]
+    fn the_glossary_has_all_its_files() {
+        let files = std::fs::read_dir("src/words/glossary").unwrap().map(|it| it.unwrap().path());
+        for file in files.filter(|file| file.extension().is_some_and(|it| it == "terms")) {
+            assert!(BUILT_IN.contains(&std::fs::read_to_string(&file).unwrap()), "{file:?}");
+        }
     }
 
     #[test]
-    fn the_page_lists_the_limits_of_every_protocol() {
-        let of_protocols: Vec<Text> = notes().flat_map(|notes| notes.limits).copied().collect();
-        assert_eq!(limits().collect::<Vec<_>>(), of_protocols);
-        assert!(of_protocols.iter().all(|limit| !limit.zh.is_empty()));
+    fn every_limit_has_both_languages() {
+        assert!(limits().count() > catalog::all().count());
+        assert_eq!(limits().find(|limit| limit.zh.is_empty() || limit.en.contains("  ")), None);
     }
 
     fn found(protocol: &str, lang: Lang, text: &str) -> Vec<&'static str> {
@@ -180,16 +185,11 @@ mod tests {
 
     #[test]
     fn every_term_is_listed_once_and_names_real_protocols() {
-        let listed: Vec<_> = notes().flat_map(|notes| notes.glossary).collect();
         let protocols: Vec<_> = catalog::entries()
             .map(|(entry, _)| format!("{}/{}", entry.arena.id, entry.id))
             .collect();
         for term in all() {
-            assert_eq!(
-                listed.iter().filter(|(name, _)| name.en == term.name.en).count(),
-                1,
-                "{term:?}"
-            );
+            assert_eq!(all().iter().filter(|it| it.name.en == term.name.en).count(), 1, "{term:?}");
             assert_eq!(term.forms.en.is_empty(), term.forms.zh.is_empty(), "{term:?}");
             for scope in term.scope.split(' ') {
                 assert!(protocols.iter().any(|protocol| protocol.starts_with(scope)), "{term:?}");

@@ -1,7 +1,7 @@
 //! The answer about SQL that goes into a code review.
 
-use faultline_protocols::wallet;
-use faultline_protocols::wallet::transcript::{Told, Transcript};
+use faultline_arenas::wallet;
+use faultline_arenas::wallet::transcript::{Told, Transcript};
 
 use crate::Timeline;
 use crate::words::{Lang, Text, anomaly};

@@ -1,7 +1,7 @@
 //! Trials in words: the faults, and what became of the order.
 
-use faultline_protocols::ledger::Settlement;
-use faultline_protocols::trial::Column;
+use faultline_arenas::ledger::Settlement;
+use faultline_arenas::trial::Column;
 
 use super::narrate::{payment_outcome, protocol_title, setting, span};
 use super::text::{fill, labelled};

@@ -1,7 +1,7 @@
 //! The parts of some SQL that a search has not tested, and what to correct.
 
+use faultline_arenas::wallet::coverage::{Reach, Warning};
 use faultline_kernel::text::{Lang, Text, fill};
-use faultline_protocols::wallet::coverage::{Reach, Warning};
 
 const LACKS_LOGIC: Text = Text::new(
     "Not tested: the SQL lacks what your application decides or computes, so a race can go unseen.",

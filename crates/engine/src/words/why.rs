@@ -1,8 +1,8 @@
 //! Why a law broke, in sentences generated from the records of the steps.
 
+use faultline_arenas::ledger::{Claimed, Law};
+use faultline_arenas::simulation::Health;
 use faultline_kernel::Fate;
-use faultline_protocols::ledger::{Claimed, Law};
-use faultline_protocols::simulation::Health;
 
 use super::narrate::{list, spoken_names, step_sentence};
 use super::report::stamp;
@@ -126,7 +126,7 @@ fn connective(lang: Lang, timeline: &Timeline, before: Option<&Link>, link: &Lin
 fn is_later_call(timeline: &Timeline, step: u32) -> bool {
     timeline
         .record(step as usize)
-        .is_some_and(|record| faultline_protocols::wallet::begins_call(&record))
+        .is_some_and(|record| faultline_arenas::wallet::begins_call(&record))
         && !timeline.index().time(step as usize).is_zero()
 }
 

@@ -1,11 +1,11 @@
 //! Tries a fault at every step of a request, and keeps the run that ends worst.
 
+use faultline_arenas::ledger::{Claimed, Law, Payment, Settlement};
 use faultline_engine::explain::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotTarget};
 use faultline_engine::run::instruction::Move;
 use faultline_engine::run::is_precursor;
 use faultline_engine::{Instruction, Script, Timeline, Until};
 use faultline_kernel::{Action, Span};
-use faultline_protocols::ledger::{Claimed, Law, Payment, Settlement};
 
 use super::{Design, DesignTable, Fault, Strike};
 

@@ -1,12 +1,12 @@
 //! The form for a search.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::Timeline;
 use faultline_engine::explore::{
     Bounds, Fault, Team, can_click_twice, leaves_others, with_second_click,
 };
 use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::{Lang, Text, explore as say};
-use faultline_protocols::ledger::Law;
 
 use super::super::filled::Filled;
 use super::super::runner::{Job, Working};

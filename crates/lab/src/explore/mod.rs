@@ -3,6 +3,7 @@
 mod form;
 mod random;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::explore::{
     Bounds, Chosen, Fault, Faults, Finding, Found, Outcome, Progress, Question, SearchPlan, Way,
     after_script, at_the_start, tries_any_time,
@@ -15,7 +16,6 @@ use faultline_engine::words::survey::{self as say, LawRow, Standing};
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text, grid};
 use faultline_engine::{Script, Timeline};
-use faultline_protocols::ledger::Law;
 
 use super::ask::{Ask, Command, Goal};
 use super::filled::Filled;

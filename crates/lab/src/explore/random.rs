@@ -1,9 +1,9 @@
 //! Random runs with many faults, as a job.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::Timeline;
 use faultline_engine::explore::{Bounds, RandomRuns, at_the_start};
 use faultline_engine::words::{Lang, Text, survey as say};
-use faultline_protocols::ledger::Law;
 
 use super::{
     BREAKS, CANNOT_TELL, FoundRun, OPENED, OPTIONS, PAUSE, PAUSED, SEARCHING, STOP, question,

@@ -1,5 +1,7 @@
 //! Runs the trial of a fix, and decides which of the harms that it finds count against the fix.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::Value;
 use faultline_engine::catalog::Setup;
 use faultline_engine::explain::cures::with_settings;
 use faultline_engine::explain::why::why;
@@ -13,8 +15,6 @@ use faultline_engine::words::{Lang, Text, fix::bounds};
 use faultline_engine::{RunFault, Script, Timeline};
 use faultline_kernel::sorted;
 use faultline_lessons::mistakes::{self, DeclaredMistake, GuiltyMistake, MistakeFixes};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::Value;
 
 use super::verdict::RemainingHarm;
 use super::{FixVerdict, words};

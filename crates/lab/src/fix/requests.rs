@@ -2,11 +2,11 @@
 
 use std::collections::VecDeque;
 
+use faultline_arenas::program::Language;
 use faultline_engine::Script;
 use faultline_engine::catalog::Setup;
 use faultline_engine::script::FixableScript;
 use faultline_lessons::mistakes::{self, DeclaredMistake, FixLesson, MistakeFixes, MistakeId};
-use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
 use super::{FixJudge, FixVerdict};

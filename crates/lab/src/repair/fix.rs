@@ -6,6 +6,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use faultline_arenas::ledger::{Law, Settlement};
+use faultline_arenas::program::settings::{FAR_ORDERS, ORDERS, SECOND_ORDER};
+use faultline_arenas::program::{Language, Program};
+use faultline_arenas::wallet;
 use faultline_engine::catalog::{self, Setup};
 use faultline_engine::explain::why::why;
 use faultline_engine::fix::{Grade, Ruling, Trial, one_by_one, paid, same_run};
@@ -19,10 +23,6 @@ use faultline_engine::words::{Lang, Text, fix as words, grid};
 use faultline_engine::{Script, Timeline};
 use faultline_kernel::{Action, NodeId};
 use faultline_pictures::explanation::Explanation;
-use faultline_protocols::ledger::{Law, Settlement};
-use faultline_protocols::program::settings::{FAR_ORDERS, ORDERS, SECOND_ORDER};
-use faultline_protocols::program::{Language, Program};
-use faultline_protocols::wallet;
 
 use super::{LineMark, RepairAsk, RepairJob, RepairReport, Translations, both, translations};
 

@@ -1,9 +1,9 @@
 //! Each level fails as it starts, passes with any right program, and cannot be passed by a trick.
 
+use faultline_arenas::program::transfer::EXAMPLES;
 use faultline_engine::Script;
 use faultline_engine::fix::Grade;
 use faultline_lessons::levels;
-use faultline_protocols::program::transfer::EXAMPLES;
 
 use super::{RepairAsk, RepairReport, check_titles, judge};
 use crate::runner::replay;

@@ -9,10 +9,10 @@ mod level_tests;
 mod queue;
 mod transfer;
 
+use faultline_arenas::program::{Language, Program};
 use faultline_engine::fix::Grade;
 use faultline_engine::words::text::with_plain_line_ends;
 use faultline_engine::words::{Lang, Text};
-use faultline_protocols::program::{Language, Program};
 use serde::{Deserialize, Serialize};
 
 use crate::json;

@@ -76,7 +76,7 @@ impl RepairQueue {
 mod tests {
     use std::cell::Cell;
 
-    use faultline_protocols::program::Language;
+    use faultline_arenas::program::Language;
 
     use super::*;
     use crate::Runner;

@@ -1,12 +1,12 @@
 //! Reports the four checks of a transfer.
 
+use faultline_arenas::program::transfer::CALLS;
 use faultline_engine::Script;
 use faultline_engine::fix::Grade;
 use faultline_engine::judge::transfer::{LineNote, TransferChecks};
 use faultline_engine::own_code::program::transfer_script;
 use faultline_engine::words::repair::CHECKS;
 use faultline_engine::words::{Lang, Text};
-use faultline_protocols::program::transfer::CALLS;
 
 use super::{LineMark, RepairAsk, RepairJob, RepairReport, both, translations};
 

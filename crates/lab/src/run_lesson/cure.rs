@@ -1,6 +1,8 @@
 //! Chooses the cure of a lesson generated from a run: the fix with the best verdict that stops this run too. That is
 //! checked by replaying it exactly as the lesson would.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::Setting;
 use faultline_engine::catalog::Setup;
 use faultline_engine::explain::cures::with_settings;
 use faultline_engine::script::{Change, Cure, Fix, Lined, Part, Performance};
@@ -9,8 +11,6 @@ use faultline_engine::{Move, RunFault, Script, Timeline, Until};
 use faultline_kernel::text::fill;
 use faultline_lessons::mistakes::{self, MistakeFixes};
 use faultline_pictures::explanation::Explanation;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::Setting;
 
 use super::part;
 use super::stops::event_at;

@@ -9,6 +9,7 @@ mod setup;
 mod stops;
 mod story;
 
+use faultline_arenas::ledger::{Law, Verdict};
 use faultline_engine::catalog::Setup;
 use faultline_engine::own_names::OwnNames;
 use faultline_engine::script::{Expectation, Lined, Part};
@@ -17,7 +18,6 @@ use faultline_engine::{Script, Timeline};
 use faultline_kernel::text::{Said, fill};
 use faultline_pictures::explanation::{Culprit, Explanation};
 use faultline_pictures::slide_fit::SlideWords;
-use faultline_protocols::ledger::{Law, Verdict};
 
 use crate::fix::Declarations;
 

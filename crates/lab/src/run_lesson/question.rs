@@ -1,10 +1,10 @@
 //! A talk's question: how the run ends.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::run::is_precursor;
 use faultline_engine::script::{Choice, Question};
 use faultline_engine::words::{Lang, Text};
 use faultline_engine::{Script, Timeline};
-use faultline_protocols::ledger::Law;
 
 const QUESTION: Text = Text::new("How does this end?", "最后会怎样？");
 const NO_HARM: Text = Text::new("nothing goes wrong", "一切正常");

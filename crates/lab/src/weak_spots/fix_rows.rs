@@ -1,5 +1,6 @@
 //! The two facts about a fix below a map: what the map's own fault still does, and the fix's verdict.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::catalog;
 use faultline_engine::explain::weak_spots::{Baseline, SpotFault, SpotOutcome, SpotPlan};
 use faultline_engine::fix::{Grade, MistakeAttack, patience};
@@ -8,7 +9,6 @@ use faultline_engine::script::Fix;
 use faultline_engine::words::Lang;
 use faultline_engine::{RunFault, Script, Timeline};
 use faultline_lessons::mistakes::MistakeFixes;
-use faultline_protocols::ledger::Law;
 use serde::{Deserialize, Serialize};
 
 use super::words::fixes as words;

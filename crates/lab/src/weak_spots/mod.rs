@@ -6,12 +6,12 @@ mod marks;
 mod painter;
 pub mod words;
 
+use faultline_arenas::program::Language;
 use faultline_engine::Timeline;
 use faultline_engine::explain::weak_spots::{SpotFault, SpotPlan};
 use faultline_engine::script::{FixableScript, Script};
 use faultline_engine::words::Lang;
 use faultline_lessons::mistakes::spot_plan;
-use faultline_protocols::program::Language;
 use serde::{Deserialize, Serialize};
 
 use crate::fix::Declarations;

@@ -1,7 +1,7 @@
 //! The table of contents.
 
+use faultline_arenas::{agree, cache, checkout, commit, lock, queue, wallet};
 use faultline_engine::words::Text;
-use faultline_protocols::{agree, cache, checkout, commit, lock, queue, wallet};
 
 use super::{Chapter, Cover, Listed};
 

@@ -2,8 +2,8 @@
 
 mod contents;
 
+use faultline_arenas::Arena;
 use faultline_engine::words::Text;
-use faultline_protocols::Arena;
 
 use crate::scripts;
 
@@ -114,7 +114,7 @@ pub fn after(id: &str, done: &[String]) -> Option<&'static str> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_protocols::ARENAS;
+    use faultline_arenas::ARENAS;
 
     use super::*;
     use crate::LESSONS;

@@ -12,11 +12,11 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use std::sync::OnceLock;
 
+use faultline_arenas::settings::{Setting, Value};
 use faultline_engine::catalog::{Entry, Setup};
 use faultline_engine::explain::cures::with_settings;
 use faultline_engine::explain::weak_spots::SpotFault;
 use faultline_engine::{Rule, Script};
-use faultline_protocols::settings::{Setting, Value};
 
 use crate::mistakes::{self, DeclaredMistake};
 use crate::stories;

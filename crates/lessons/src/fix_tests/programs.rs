@@ -1,8 +1,8 @@
 //! The learner's own program as a fix.
 
+use faultline_arenas::program::Program;
+use faultline_arenas::wallet;
 use faultline_engine::catalog;
-use faultline_protocols::program::Program;
-use faultline_protocols::wallet;
 
 use super::*;
 

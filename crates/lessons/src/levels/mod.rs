@@ -4,8 +4,8 @@
 
 use std::sync::OnceLock;
 
+use faultline_arenas::program::Language;
 use faultline_kernel::text::{Lang, Text};
-use faultline_protocols::program::Language;
 
 const BUILT_IN: Option<&str> = if cfg!(all(target_arch = "wasm32", feature = "browser")) {
     None

@@ -2,12 +2,12 @@
 //!
 //! Another protocol is no edit of the old code. It is shown by the lines that its listing marks as its point.
 
+use faultline_arenas::Entry;
+use faultline_arenas::settings::{Setting, Value};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::narrate::{phrase, protocol_title};
 use faultline_kernel::text::{Lang, Text, labelled};
-use faultline_protocols::Entry;
-use faultline_protocols::settings::{Setting, Value};
-use faultline_protocols::wording::Phrase;
 use similar::algorithms::Capture;
 use similar::algorithms::lcs::diff_deadline_raw;
 use similar::{DiffOp, DiffTag};

@@ -1,11 +1,11 @@
 //! Facts: a step's record and a node's glance as short lines, for cues to match.
 
+use faultline_arenas::ledger::{Claim, Claimed};
+use faultline_arenas::simulation::{Simulation, StepRecord};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::words::narrate::phrase;
 use faultline_kernel::text::Lang;
 use faultline_kernel::{Action, NodeId, TimerChange};
-use faultline_protocols::ledger::{Claim, Claimed};
-use faultline_protocols::simulation::{Simulation, StepRecord};
-use faultline_protocols::wording::Phrase;
 
 fn fact(kind: &str, detail: &str) -> String {
     [kind, detail].join(" ")

@@ -19,11 +19,11 @@ pub(crate) mod tests;
 mod tracker;
 pub mod twin;
 
+use faultline_arenas::settings::Setting;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::catalog::Setup;
 use faultline_kernel::NodeId;
 use faultline_kernel::text::{Lang, Text};
-use faultline_protocols::settings::Setting;
-use faultline_protocols::wording::Phrase;
 
 use cue::Cue;
 use files::File;

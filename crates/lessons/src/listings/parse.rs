@@ -1,9 +1,9 @@
 //! Reads a protocol's `.listing` file under its settings. `docs/listings.md` has the format.
 
+use faultline_arenas::settings::Value;
 use faultline_engine::catalog::Setup;
 use faultline_kernel::NodeId;
 use faultline_kernel::text::Text;
-use faultline_protocols::settings::Value;
 
 use super::cue::{Cue, matches};
 use super::files::File;

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::actor::Cursor;
+use faultline_arenas::ledger::Claim;
+use faultline_arenas::simulation::{Simulation, StepRecord};
+use faultline_arenas::wallet::observer::{Lookup, Observer, Trail, committed_value};
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::run::branch::Entry;
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::actor::Cursor;
-use faultline_protocols::ledger::Claim;
-use faultline_protocols::simulation::{Simulation, StepRecord};
-use faultline_protocols::wallet::observer::{Lookup, Observer, Trail, committed_value};
 
 use super::cue::{capture, matches};
 use super::{Line, LineId, Listing, Listings, Mark, facts};

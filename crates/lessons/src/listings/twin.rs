@@ -3,11 +3,11 @@
 //! A recipe's SQL is its own twin.
 //! A twin in Python is a template in the format of listings, named by a `twin` statement.
 
+use faultline_arenas::program::{Language, Program};
+use faultline_arenas::settings::{SHORTEST_SLEEP, Value};
+use faultline_arenas::wallet;
 use faultline_engine::catalog::{self, Entry, Setup};
 use faultline_kernel::text::Lang;
-use faultline_protocols::program::{Language, Program};
-use faultline_protocols::settings::{SHORTEST_SLEEP, Value};
-use faultline_protocols::wallet;
 
 use super::files::{self, File};
 use super::{Listings, parse};

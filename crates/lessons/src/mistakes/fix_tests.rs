@@ -1,8 +1,8 @@
 //! Tests of the declared fixes, and of the lessons and weaknesses that refer to them.
 
+use faultline_arenas::weakness::Weakness;
 use faultline_engine::catalog;
 use faultline_engine::script::FixableScript;
-use faultline_protocols::weakness::Weakness;
 
 use super::*;
 

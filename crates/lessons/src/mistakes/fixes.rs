@@ -1,13 +1,13 @@
 //! The fixes of a mistake, both its cures and the tempting wrong ones, and the attack that judges them.
 
+use faultline_arenas::descriptor::Workload;
+use faultline_arenas::settings::{Setting, Value};
 use faultline_engine::catalog::{self, Setup};
 use faultline_engine::explain::cures::with_settings;
 use faultline_engine::fix::{FlawedSetup, MistakeAttack};
 use faultline_engine::script::{Change, Fix, FixableScript};
 use faultline_engine::words::narrate;
 use faultline_kernel::text::{Lang, Said, Text};
-use faultline_protocols::descriptor::Workload;
-use faultline_protocols::settings::{Setting, Value};
 use serde::{Deserialize, Serialize};
 
 use super::fix_line::{FixLine, FixTerm};

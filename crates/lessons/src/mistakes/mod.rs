@@ -19,11 +19,11 @@ pub mod weaknesses;
 
 use std::sync::OnceLock;
 
+use faultline_arenas::descriptor::Workload;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::{Setting, Value};
 use faultline_engine::catalog::Setup;
 use faultline_kernel::text::Text;
-use faultline_protocols::descriptor::Workload;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::{Setting, Value};
 use serde::{Deserialize, Serialize};
 
 use crate::listings::{Listings, condition_holds};

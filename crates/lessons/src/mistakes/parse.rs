@@ -1,11 +1,11 @@
 //! Reads `.mistakes` files. `docs/mistakes.md` has the format.
 
+use faultline_arenas::ARENAS;
+use faultline_arenas::descriptor::Workload;
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::Law;
 use faultline_engine::script::fix_it::fault_names;
 use faultline_kernel::text::Text;
-use faultline_protocols::ARENAS;
-use faultline_protocols::descriptor::Workload;
-use faultline_protocols::fault::Fault;
-use faultline_protocols::ledger::Law;
 
 use super::clues::{Clue, ClueRole};
 use super::fix_line::FixLine;

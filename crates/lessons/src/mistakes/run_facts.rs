@@ -2,10 +2,10 @@
 
 use std::cell::OnceCell;
 
+use faultline_arenas::ledger::Claimed;
+use faultline_arenas::simulation::{Health, Simulation, StepRecord};
 use faultline_engine::Timeline;
 use faultline_kernel::{Action, Fate, NodeId};
-use faultline_protocols::ledger::Claimed;
-use faultline_protocols::simulation::{Health, Simulation, StepRecord};
 
 use crate::listings::facts;
 

@@ -1,13 +1,13 @@
 //! The mistakes behind a protocol's weaknesses: the fixes below a map of weak spots, and the safeguards that a setup has.
 
+use faultline_arenas::settings::{Setting, Value};
+use faultline_arenas::weakness::Weakness;
 use faultline_engine::catalog::{self, Setup};
 use faultline_engine::explain::cures::{Harm, avoided_mistakes, harm_under, with_settings};
 use faultline_engine::explain::weak_spots::{SpotFault, SpotFixes, SpotPlan, SpotPlanner};
 use faultline_engine::run::is_precursor;
 use faultline_engine::script::{Fix, FixableScript};
 use faultline_engine::{RunFault, Timeline};
-use faultline_protocols::settings::{Setting, Value};
-use faultline_protocols::weakness::Weakness;
 
 use super::fix_line::{FixLine, FixTerm};
 use super::{DeclaredMistake, diagnose_verdict};

@@ -1,9 +1,9 @@
 //! `try[lease]`: the learner drags the lease, and the part's run is played again with each length.
 
+use faultline_arenas::settings::Value;
 use faultline_engine::Timeline;
 use faultline_engine::script::TryKind;
 use faultline_kernel::Span;
-use faultline_protocols::settings::Value;
 
 use super::LessonState;
 

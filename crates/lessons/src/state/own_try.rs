@@ -2,13 +2,13 @@
 //! without the scripted fault, and judged by its damage. The lesson's run waits meanwhile. A task
 //! to order statements stays open until the last statement has run.
 
+use faultline_arenas::simulation::Event;
 use faultline_engine::run::turns;
 use faultline_engine::script::TryKind;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{By, Timeline, Until};
 use faultline_kernel::Refusal;
-use faultline_protocols::simulation::Event;
 
 use super::LessonState;
 use super::fixing::Tryout;

@@ -81,7 +81,7 @@ fn a_story_calls_each_machine_as_its_card_does() {
 
 #[test]
 fn a_wallets_story_does_not_call_app_a_a_server() {
-    for lesson in all().iter().filter(|lesson| lesson.is_in(&faultline_protocols::wallet::ARENA)) {
+    for lesson in all().iter().filter(|lesson| lesson.is_in(&faultline_arenas::wallet::ARENA)) {
         for text in prose(lesson) {
             assert!(!text.contains("server") && !text.contains("服务器"), "{text}");
         }

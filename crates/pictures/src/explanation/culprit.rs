@@ -1,11 +1,11 @@
 //! A mistake as an explanation names it, and its line in the listings.
 
+use faultline_arenas::settings::Setting;
 use faultline_engine::Timeline;
 use faultline_engine::words::say;
 use faultline_kernel::text::{Lang, Text, labelled};
 use faultline_lessons::listings::{LineId, Listings, Tracker};
 use faultline_lessons::mistakes::{DeclaredMistake, GuiltyLine, MistakeId, MistakeKind};
-use faultline_protocols::settings::Setting;
 use serde::{Deserialize, Serialize};
 
 use super::Explanation;

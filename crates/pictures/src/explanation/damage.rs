@@ -1,5 +1,10 @@
 //! Explains a broken law: by the mistake that broke it, or else by its faults and its damage.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::event::ACKNOWLEDGES;
+use faultline_arenas::ledger::{Claimed, Law};
+use faultline_arenas::lock::event::GRANTS;
+use faultline_arenas::wallet;
 use faultline_engine::explain::why::causes::{Causes, Tie};
 use faultline_engine::explain::why::{Account, Part};
 use faultline_engine::replay::played_within;
@@ -7,11 +12,6 @@ use faultline_engine::replay::rerun::patience;
 use faultline_engine::words::{Lang, narrate};
 use faultline_engine::{RunFault, Timeline};
 use faultline_kernel::sorted;
-use faultline_protocols::card::Machine;
-use faultline_protocols::commit::event::ACKNOWLEDGES;
-use faultline_protocols::ledger::{Claimed, Law};
-use faultline_protocols::lock::event::GRANTS;
-use faultline_protocols::wallet;
 
 use super::facts::RunFacts;
 use super::outline::Outline;

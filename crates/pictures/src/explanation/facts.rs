@@ -1,11 +1,11 @@
 //! Queries about a run's messages and steps. A message is identified by its index in the run.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::event::Verb;
+use faultline_arenas::simulation::{Event, Sent};
 use faultline_engine::words::{Lang, narrate};
 use faultline_engine::{Index, MessageLine, Timeline};
 use faultline_kernel::{Fate, NodeId};
-use faultline_protocols::card::Machine;
-use faultline_protocols::event::Verb;
-use faultline_protocols::simulation::{Event, Sent};
 
 use crate::faults::ShownFault;
 

@@ -12,10 +12,10 @@ mod own_sql;
 mod tests;
 mod wording;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::Timeline;
 use faultline_engine::explain::why::why;
 use faultline_engine::words::{Lang, narrate};
-use faultline_protocols::ledger::Law;
 use serde::{Deserialize, Serialize};
 
 use crate::key_moments::KeyKind;

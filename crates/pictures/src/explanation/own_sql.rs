@@ -1,12 +1,12 @@
 //! Explains damage in the user's SQL by its anomaly: what a call has read, and what it wrote once that was out of date.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::wallet::found;
+use faultline_arenas::wallet::transcript::{Committed, Executed, Finding, Race, RaceKind};
 use faultline_engine::own_code::grid::SerialBreach;
 use faultline_engine::words::{Text, grid, narrate, transcript};
 use faultline_kernel::NodeId;
 use faultline_kernel::text::{Short, fill};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::wallet::found;
-use faultline_protocols::wallet::transcript::{Committed, Executed, Finding, Race, RaceKind};
 
 use super::culprit::{Culprit, CulpritSource};
 use super::damage::Damage;

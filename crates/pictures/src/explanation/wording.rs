@@ -1,13 +1,13 @@
 //! Plain words for a run's messages, faults and steps. A clause has no full stop, so that it can be joined to another.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::ledger::Account;
+use faultline_arenas::simulation::Event;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::RunFault;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{narrate, say};
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::card::Machine;
-use faultline_protocols::ledger::Account;
-use faultline_protocols::simulation::Event;
-use faultline_protocols::wording::Phrase;
 
 use super::facts::RunFacts;
 use crate::faults::ShownFault;

@@ -4,12 +4,12 @@
 
 mod wording;
 
+use faultline_arenas::event::Verb;
+use faultline_arenas::ledger::{Claim, Claimed, PaymentId};
+use faultline_arenas::simulation::Event;
+use faultline_arenas::{Role, agree, cache, commit, lock, queue, wallet};
 use faultline_engine::{Index, Posting, Timeline};
 use faultline_kernel::{NodeId, sorted};
-use faultline_protocols::event::Verb;
-use faultline_protocols::ledger::{Claim, Claimed, PaymentId};
-use faultline_protocols::simulation::Event;
-use faultline_protocols::{Role, agree, cache, commit, lock, queue, wallet};
 use serde::{Deserialize, Serialize};
 
 use crate::faults::ShownFault;

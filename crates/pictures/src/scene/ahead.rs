@@ -1,10 +1,10 @@
 //! What is still to come: messages in flight and running timers.
 
+use faultline_arenas::simulation::FlightView;
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_engine::{Instruction, Trigger};
 use faultline_kernel::{Action, InFlight, NodeId, Refusal, Span};
-use faultline_protocols::simulation::FlightView;
 
 use super::Plan;
 use super::arrows::{door, route};
@@ -130,7 +130,7 @@ pub(super) fn ahead(plan: &Plan<'_>) -> (Vec<Flight>, Vec<TimerTick>) {
 fn running(plan: &Plan<'_>) -> impl Iterator<Item = TimerTick> {
     let world = &plan.world;
     plan.nodes().flat_map(move |node| {
-        let up = world.health(node) == Some(faultline_protocols::simulation::Health::Up);
+        let up = world.health(node) == Some(faultline_arenas::simulation::Health::Up);
         world.timers(node).into_iter().map(move |timer| {
             let left = plan.duration(timer.remaining);
             let title = plan.phrase(&timer.title);

@@ -1,9 +1,9 @@
 //! The time axis, with the flags of broken laws.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_kernel::Span;
-use faultline_protocols::ledger::Law;
 
 use super::labels::{Face, LINE, Label, Placer, Rect, width};
 use super::track::{LONG, clock, is_busy};

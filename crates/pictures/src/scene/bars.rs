@@ -1,12 +1,12 @@
 //! Bars: the claims of nodes. Who holds the lock according to its service, and who believes they hold it?
 //! Many lessons are about the difference.
 
+use faultline_arenas::dialect::Dialect;
+use faultline_arenas::ledger::PaymentId;
 use faultline_engine::News;
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_kernel::NodeId;
-use faultline_protocols::dialect::Dialect;
-use faultline_protocols::ledger::PaymentId;
 
 use super::Plan;
 use super::claims::{ClaimStatus, Content, Contradiction, contents};

@@ -1,8 +1,8 @@
 //! Compares the nodes' claims to find false beliefs, for both the timeline and the stage.
 
+use faultline_arenas::ledger::{Cents, Claim, Claimed, PaymentId};
 use faultline_engine::Index;
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::{Cents, Claim, Claimed, PaymentId};
 
 /// A claim, judged against all others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

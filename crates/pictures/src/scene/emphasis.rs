@@ -1,7 +1,7 @@
 //! Ranks arrows by their effects: pings that change nothing are faded, and answers that cause waste stand out.
 
+use faultline_arenas::waste::Waste;
 use faultline_kernel::Fate;
-use faultline_protocols::waste::Waste;
 
 use super::repeats::is_smooth;
 use super::{Arrow, Plan, Rank};

@@ -1,9 +1,9 @@
 //! The dimensions of the drawing, in pixels.
 
+use faultline_arenas::Role;
 use faultline_engine::Timeline;
 use faultline_engine::words::Lang;
 use faultline_kernel::NodeId;
-use faultline_protocols::Role;
 
 use super::labels::{self, Face, Rect};
 

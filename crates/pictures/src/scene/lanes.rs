@@ -1,12 +1,12 @@
 //! Lanes: the nodes, their state now, and when they were down or paused.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::simulation::Health;
 use faultline_engine::Timeline;
 use faultline_engine::words::stage::CRASHED;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::{NodeId, Rate};
-use faultline_protocols::card::Machine;
-use faultline_protocols::simulation::Health;
 
 use super::digits::decimal;
 use super::labels::{Face, Rect, shorten, width};

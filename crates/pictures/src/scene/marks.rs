@@ -1,14 +1,14 @@
 //! Marks: what a step did at a node.
 
+use faultline_arenas::Role;
+use faultline_arenas::card::Machine;
+use faultline_arenas::simulation::{Event, StepRecord};
 use faultline_engine::By;
 use faultline_engine::run::partition::{self, Partition};
 use faultline_engine::words::stage::CLOCK;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Text, stage};
 use faultline_kernel::{Action, InFlight, Jump, NodeId, Span};
-use faultline_protocols::Role;
-use faultline_protocols::card::Machine;
-use faultline_protocols::simulation::{Event, StepRecord};
 
 use super::labels::Label;
 use super::lanes::factor;

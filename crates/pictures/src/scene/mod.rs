@@ -62,12 +62,12 @@ pub use story::Focus;
 pub use track::{Ahead, Track, duration};
 pub use track::{Zoom, clock};
 
+use faultline_arenas::simulation::Simulation;
 use faultline_engine::Timeline;
 use faultline_engine::words::Text;
 use faultline_engine::words::narrate::shown_names;
 use faultline_engine::words::text::fill;
 use faultline_kernel::{NodeId, Span};
-use faultline_protocols::simulation::Simulation;
 
 use crate::explanation::Explanation;
 use frame::Rows;

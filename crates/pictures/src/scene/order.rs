@@ -1,10 +1,10 @@
 //! Chooses the lanes, their order and their heights. The order follows from the setup, so all pictures of a run share it.
 
+use faultline_arenas::Role;
+use faultline_arenas::card::Machine;
+use faultline_arenas::simulation::Simulation;
 use faultline_engine::Timeline;
 use faultline_kernel::{NodeId, sorted};
-use faultline_protocols::Role;
-use faultline_protocols::card::Machine;
-use faultline_protocols::simulation::Simulation;
 
 use super::frame::Rows;
 

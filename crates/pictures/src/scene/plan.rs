@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::simulation::{Simulation, StepRecord};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::own_names::Renaming;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{Index, MessageLine, Timeline};
 use faultline_kernel::{NodeId, Span};
-use faultline_protocols::card::Machine;
-use faultline_protocols::ledger::PaymentId;
-use faultline_protocols::simulation::{Simulation, StepRecord};
-use faultline_protocols::wording::Phrase;
 
 use super::causes::Causes;
 use super::causes::viewpoint::Viewer;

@@ -1,13 +1,13 @@
 //! The bars for what nodes have booked: a charge, a transfer, a deposit in the log.
 //! Between two changes, a lane has one cell, which shows the payments that were booked too often, or else all payments.
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::{Claim, Claimed};
 use faultline_engine::Posting;
 use faultline_engine::words::Text;
 use faultline_engine::words::narrate::request_name;
 use faultline_engine::words::text::fill;
 use faultline_kernel::NodeId;
-use faultline_protocols::Role;
-use faultline_protocols::ledger::{Claim, Claimed};
 
 use super::Plan;
 use super::bars::{Bar, BarKind};

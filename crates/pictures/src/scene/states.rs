@@ -1,14 +1,14 @@
 //! State that the index lacks, read from the worlds of the drawn steps: row locks and their
 //! waiters, the phases of a bank in doubt, the bars that cards declare, and changes of balances.
 
+use faultline_arenas::card::{Card, Item, LockState, Machine, Stamp, StateBar};
+use faultline_arenas::ledger::{Account, Cents, Claimed};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::waste::Waste;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Text, narrate, stage};
 use faultline_kernel::NodeId;
-use faultline_protocols::card::{Card, Item, LockState, Machine, Stamp, StateBar};
-use faultline_protocols::ledger::{Account, Cents, Claimed};
-use faultline_protocols::simulation::Simulation;
-use faultline_protocols::waste::Waste;
-use faultline_protocols::wording::Phrase;
 
 use super::Plan;
 use super::bars::{Bar, BarKind};

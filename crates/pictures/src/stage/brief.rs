@@ -2,10 +2,10 @@
 
 use std::slice::from_ref;
 
+use faultline_arenas::card::{Item, Machine, Slip, Stamp};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::words::stage as words;
 use faultline_kernel::sorted;
-use faultline_protocols::card::{Item, Machine, Slip, Stamp};
-use faultline_protocols::wording::Phrase;
 
 use super::content::Piece;
 use super::font::{LEAST_PIXELS, SMALL};

@@ -1,11 +1,11 @@
 //! Draws a machine's card: head, memory and disk.
 //! A paused card looks frozen; a crashed card is dark except for its disk.
 
+use faultline_arenas::card::{Item, Machine};
+use faultline_arenas::simulation::Health;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, stage as words};
 use faultline_kernel::{NodeId, Rate, Span};
-use faultline_protocols::card::{Item, Machine};
-use faultline_protocols::simulation::Health;
 
 use super::brief::LEAST_ZOOM;
 use super::content::Piece;

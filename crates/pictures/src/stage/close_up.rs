@@ -2,11 +2,11 @@
 
 use std::cmp::Reverse;
 
+use faultline_arenas::card::Item;
+use faultline_arenas::simulation::Health;
 use faultline_engine::Timeline;
 use faultline_engine::words::Lang;
 use faultline_kernel::{NodeId, Span, sorted};
-use faultline_protocols::card::Item;
-use faultline_protocols::simulation::Health;
 
 use super::content::Piece;
 use super::items::Column;

@@ -1,10 +1,10 @@
 //! The content of a card: the protocol's items, and what is derived by comparing all cards and claims.
 
+use faultline_arenas::card::{Backing, Card, Item, LockRecord, LockState};
+use faultline_arenas::ledger::{Cents, PaymentId};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::words::{Text, stage as words};
 use faultline_kernel::NodeId;
-use faultline_protocols::card::{Backing, Card, Item, LockRecord, LockState};
-use faultline_protocols::ledger::{Cents, PaymentId};
-use faultline_protocols::wording::Phrase;
 
 use super::{Icon, StageNeeds};
 use crate::scene::claims::{ClaimStatus, Content, Contradiction};

@@ -2,12 +2,12 @@
 //!
 //! A label uses free space on its card, or hangs below the card.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::ledger::Claimed;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::Timeline;
 use faultline_engine::words::Text;
 use faultline_kernel::NodeId;
-use faultline_protocols::card::Machine;
-use faultline_protocols::ledger::Claimed;
-use faultline_protocols::wording::Phrase;
 
 use super::Icon;
 use super::font::SMALL;

@@ -1,11 +1,11 @@
 //! The replicas' logs in one grid: a row for each replica, and a column for each index. Long logs show their ends.
 
+use faultline_arenas::card::{Cell, Follower, Item};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::Timeline;
 use faultline_engine::words::narrate::phrase;
 use faultline_engine::words::{Text, stage as words};
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::card::{Cell, Follower, Item};
-use faultline_protocols::wording::Phrase;
 
 use super::content::Piece;
 use super::items::Column;

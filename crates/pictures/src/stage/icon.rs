@@ -1,6 +1,6 @@
 //! The icons of the stage, as strokes in a 24×24 square.
 
-use faultline_protocols::card::Machine;
+use faultline_arenas::card::Machine;
 
 /// The SVG path of an icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! The letters that stand for machines on small discs, and the two lines of a long name.
 
-use faultline_protocols::card::Machine;
+use faultline_arenas::card::Machine;
 
 /// The signs that part the words of a name.
 const GAPS: [char; 4] = ['-', '_', ' ', '.'];

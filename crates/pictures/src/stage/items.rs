@@ -1,10 +1,10 @@
 //! Draws the pieces of a memory or a disk, one below the other. `StageNeeds` measures the pieces by drawing them.
 
+use faultline_arenas::card::{Item, Slip, Stamp, Tally};
+use faultline_arenas::damage::Subject;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::words::stage as words;
 use faultline_kernel::{NodeId, Span};
-use faultline_protocols::card::{Item, Slip, Stamp, Tally};
-use faultline_protocols::damage::Subject;
-use faultline_protocols::wording::Phrase;
 
 use super::content::Piece;
 use super::font::SMALL;

@@ -1,8 +1,8 @@
 //! Draws a lock: its holder, the ring of its lease, and who waits for it.
 
+use faultline_arenas::card::{LockRecord, LockState, RecordKind};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::words::{Text, stage as words};
-use faultline_protocols::card::{LockRecord, LockState, RecordKind};
-use faultline_protocols::wording::Phrase;
 
 use super::Icon;
 use super::initials::two_lines;

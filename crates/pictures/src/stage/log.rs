@@ -1,8 +1,8 @@
 //! Draws a log: a cell for each entry, in the colour of its term. A cell is hollow until the node knows that the entry
 //! is committed. A single server has its log on its card; replicas' logs are in the [grid](super::grid).
 
+use faultline_arenas::card::Cell;
 use faultline_engine::words::stage as words;
-use faultline_protocols::card::Cell;
 
 use super::items::{Column, GAP, LINE};
 use super::pen::{INHERITED, Pen, Point, WRONG, around, bold, plain};

@@ -2,13 +2,13 @@
 //!
 //! An envelope's position depends on its state, not on time: no scale fits both a millisecond and a minute on one wire.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::simulation::Health;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::Timeline;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, stage as words};
 use faultline_kernel::{Fate, InFlight, Span};
-use faultline_protocols::card::Machine;
-use faultline_protocols::simulation::Health;
-use faultline_protocols::wording::Phrase;
 
 use super::pen::{FAULT, Font, Pen, Point, Shape, around, bold, countdown, plain, shared};
 use super::{Icon, Layout, StageNeeds, StageState};

@@ -1,13 +1,13 @@
 //! Majorities: an outline around the voters that back the same thing, once they are more than half.
 
+use faultline_arenas::card::{Backing, Card, Machine};
+use faultline_arenas::descriptor::Formation;
+use faultline_arenas::ledger::Claimed;
+use faultline_arenas::quorum::Count;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::Timeline;
 use faultline_engine::words::Text;
 use faultline_kernel::NodeId;
-use faultline_protocols::card::{Backing, Card, Machine};
-use faultline_protocols::descriptor::Formation;
-use faultline_protocols::ledger::Claimed;
-use faultline_protocols::quorum::Count;
-use faultline_protocols::wording::Phrase;
 
 use super::pen::{Pen, Point, Shape, around, bold};
 use super::{Layout, StageNeeds, content};

@@ -1,8 +1,8 @@
 //! Draws money as numbers and coins: an amount in a line, a cached copy, and a large wallet.
 
+use faultline_arenas::ledger::Cents;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::words::stage as words;
-use faultline_protocols::ledger::Cents;
-use faultline_protocols::wording::Phrase;
 
 use super::items::{Column, LINE};
 use super::pen::{WRONG, around, bold, plain};

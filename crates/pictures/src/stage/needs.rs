@@ -3,16 +3,16 @@
 //! The measured sizes never shrink, so cards keep their positions while a run plays or rewinds.
 //! Only a new fault, or a run beyond [`MOST_STEPS`], can make a card grow.
 
+use faultline_arenas::card::{Card, Item, Machine};
+use faultline_arenas::descriptor::Formation;
+use faultline_arenas::ledger::Cents;
+use faultline_arenas::simulation::{Health, Simulation};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::own_names::Renaming;
 use faultline_engine::words::{Lang, narrate};
 use faultline_engine::{By, Index, Timeline, Until};
 use faultline_kernel::{Action, NodeId, Span};
 use faultline_lessons::listings::Tracker;
-use faultline_protocols::card::{Card, Item, Machine};
-use faultline_protocols::descriptor::Formation;
-use faultline_protocols::ledger::Cents;
-use faultline_protocols::simulation::{Health, Simulation};
-use faultline_protocols::wording::Phrase;
 
 use super::content::{self, Piece};
 use super::grid::Row;

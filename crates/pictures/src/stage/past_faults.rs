@@ -1,12 +1,12 @@
 //! Faults that are over. Worlds do not remember them, so they are read from the run.
 
+use faultline_arenas::card::{Item, Machine};
+use faultline_arenas::simulation::Health;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::Timeline;
 use faultline_engine::run::partition::{Cut, Partition};
 use faultline_engine::words::{Text, stage as words};
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::card::{Item, Machine};
-use faultline_protocols::simulation::Health;
-use faultline_protocols::wording::Phrase;
 
 use super::pen::{FAULT, Pen, Shape};
 use super::{Icon, Layout, Wall};

@@ -1,9 +1,9 @@
 //! Keeps a node's latest remarks on its card, so that a cause is still there when the damage shows.
 
+use faultline_arenas::card::Slip;
+use faultline_arenas::simulation::Health;
 use faultline_engine::Index;
 use faultline_kernel::NodeId;
-use faultline_protocols::card::Slip;
-use faultline_protocols::simulation::Health;
 
 use super::content::Piece;
 

@@ -3,9 +3,9 @@
 
 use std::f64::consts::TAU;
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::Formation;
 use faultline_kernel::{NodeId, sorted};
-use faultline_protocols::card::Machine;
-use faultline_protocols::descriptor::Formation;
 
 use super::brief::LEAST_ZOOM;
 use super::grid;

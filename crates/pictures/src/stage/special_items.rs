@@ -2,10 +2,10 @@
 
 use std::f64::consts::TAU;
 
+use faultline_arenas::HashRing;
+use faultline_arenas::card::{PlanStep, Slip, Stamp};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::words::Text;
-use faultline_protocols::HashRing;
-use faultline_protocols::card::{PlanStep, Slip, Stamp};
-use faultline_protocols::wording::Phrase;
 
 use super::Icon;
 use super::font::SMALL;

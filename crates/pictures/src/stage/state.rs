@@ -1,13 +1,13 @@
 //! Everything that the stage shows after one step, without positions.
 
+use faultline_arenas::card::{Card, Follower, Item, Machine};
+use faultline_arenas::damage::Mark;
+use faultline_arenas::simulation::{Health, TimerView};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::Timeline;
 use faultline_engine::run::partition::{Cut, Partition};
 use faultline_engine::run::slow::Slow;
 use faultline_kernel::{Action, Jump, NodeId, Rate, Span};
-use faultline_protocols::card::{Card, Follower, Item, Machine};
-use faultline_protocols::damage::Mark;
-use faultline_protocols::simulation::{Health, TimerView};
-use faultline_protocols::wording::Phrase;
 
 use super::content::{self, Locking, Piece, Wait};
 use super::grid::Row;

@@ -1,12 +1,12 @@
 //! A server that runs SQL: what it believes, the statement that it is at, and the button that runs it.
 
+use faultline_arenas::card::{Card, Code, Item, Progress};
+use faultline_arenas::simulation::Health;
 use faultline_engine::Timeline;
 use faultline_engine::words::narrate::phrase;
 use faultline_engine::words::{Text, stage as words};
 use faultline_kernel::NodeId;
 use faultline_lessons::listings::{Reading, Tracker};
-use faultline_protocols::card::{Card, Code, Item, Progress};
-use faultline_protocols::simulation::Health;
 
 use super::content::Piece;
 use super::items::{Column, GAP};

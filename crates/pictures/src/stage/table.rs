@@ -1,7 +1,7 @@
 //! Draws a table with what each transaction has written or sees.
 
+use faultline_arenas::card::{Table, TableRow};
 use faultline_engine::words::stage as words;
-use faultline_protocols::card::{Table, TableRow};
 
 use super::Icon;
 use super::font::SMALL;

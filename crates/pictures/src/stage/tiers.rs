@@ -1,8 +1,8 @@
 //! Sorts machines into tiers by their distance from the customer, so that wires only join neighbouring tiers.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::Formation;
 use faultline_kernel::NodeId;
-use faultline_protocols::card::Machine;
-use faultline_protocols::descriptor::Formation;
 
 use super::needs::Cast;
 

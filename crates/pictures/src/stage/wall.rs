@@ -1,8 +1,8 @@
 //! Walls: a partition is one line between its two groups, in place of scissors on every wire.
 
+use faultline_arenas::card::Machine;
 use faultline_engine::run::partition::Partition;
 use faultline_kernel::{NodeId, sorted};
-use faultline_protocols::card::Machine;
 
 use super::layout::Layout;
 use super::needs::Cast;

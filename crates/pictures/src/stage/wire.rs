@@ -1,8 +1,8 @@
 //! Wires: the curves between cards, and their cuts.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::Formation;
 use faultline_kernel::NodeId;
-use faultline_protocols::card::Machine;
-use faultline_protocols::descriptor::Formation;
 
 use super::Icon;
 use super::layout::{CardAreas, Layout, turned};

@@ -1,9 +1,8 @@
 //! Lists of deposits, which the replicas report after every step. A list may have hundreds of entries.
 
+use faultline_arenas::agree::AMOUNT;
+use faultline_arenas::ledger::{Booked, Booking, Cents, PaymentId, Score};
 use faultline_kernel::NodeId;
-
-use super::AMOUNT;
-use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
 
 /// An ordered list of deposits without duplicates. Adding takes constant time as long as their numbers rise.
 #[derive(Default)]

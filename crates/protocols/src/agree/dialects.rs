@@ -1,10 +1,9 @@
 //! The other protocols' names for Raft's term: view, ballot and epoch.
 
+use faultline_arenas::dialect::Dialect;
+use faultline_arenas::event::{Verb, verbs};
+use faultline_arenas::ledger::Law;
 use faultline_kernel::text::Text;
-
-use crate::dialect::Dialect;
-use crate::event::{Verb, verbs};
-use crate::ledger::Law;
 
 pub(super) static VIEWS: Dialect = Dialect {
     term: Text::new("view", "视图"),

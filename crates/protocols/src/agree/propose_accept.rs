@@ -5,20 +5,19 @@
 //!
 //! This is the smallest protocol of the arena, and shows what the others are for.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::agree::one_entry::Ledger;
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::agree::{ARENA, NEAR, QUANTITIES, Workload, event, items, open};
+use faultline_arenas::card::{Card, Machine, Slip, Stamp};
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::ledger::{PaymentId, Score};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
+use faultline_arenas::{Entry, Glance, Never};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, rule};
-
-use super::one_entry::Ledger;
-use super::wire::Request;
-use super::{ARENA, NEAR, QUANTITIES, Workload, event, items, open};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Machine, Slip, Stamp};
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::ledger::{PaymentId, Score};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Worded, says};
-use crate::{Entry, Glance, Never, Notes};
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -41,8 +40,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     weakness(SpotFault::SecondRequest, Machine::Shop, "no promise phase"),
     weakness(SpotFault::Pause(Span::s(1)), Machine::Replica, "no promise phase"),
 ])];
-
-pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]
 struct Replica(Workload);

@@ -1,11 +1,10 @@
 //! The dialects of protocols whose mistakes only cause extra database reads.
 
+use faultline_arenas::cache::{event, words};
+use faultline_arenas::dialect::Dialect;
+use faultline_arenas::waste::{EventLog, Waste};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Span, phrase};
-
-use super::{event, words};
-use crate::dialect::Dialect;
-use crate::waste::{EventLog, Waste};
 
 /// The time within which reads count as one burst.
 const BURST: Span = Span::ms(20);

@@ -3,19 +3,19 @@
 //! A second click is a second request, with an answer of its own. If that leads to another payment, there are two
 //! pages.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine, Slip, Stamp};
+use faultline_arenas::checkout::order::TradeNo;
+use faultline_arenas::checkout::wire::Http;
+use faultline_arenas::checkout::{ORDER, PRICE, PROVIDER, SHOPS, event};
+use faultline_arenas::gateway::Submit;
+use faultline_arenas::ledger::{Score, Settlement};
+use faultline_arenas::wording::{Timed, TimerWords, ask_again};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rare, Rule, Span, phrase, rule};
 
 use super::database::ORDER_42;
-use super::order::TradeNo;
-use super::wire::Http;
-use super::{ORDER, PRICE, PROVIDER, SHOPS, event};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine, Slip, Stamp};
-use crate::gateway::Submit;
-use crate::ledger::{Score, Settlement};
-use crate::wording::{Timed, TimerWords, ask_again};
-use crate::{Glance, Row};
 
 const PATIENCE: Span = Span::s(10);
 /// The limit on attempts to order, and separately on attempts to pay.

@@ -6,22 +6,21 @@
 
 use std::hash::{Hash, Hasher};
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine, Slip, Stamp};
+use faultline_arenas::checkout::order::Status;
+use faultline_arenas::checkout::wire::{Query, Response, Transaction, Unread};
+use faultline_arenas::checkout::{ORDER, PRICE, SHOPS, event, laws};
+use faultline_arenas::connection::{self, Ticket};
+use faultline_arenas::ledger::{Booked, Booking, Cents, Score};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords, idle_in_transaction};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use faultline_sql::{
     Database, Isolation, Replies, Reply, Session, SqlError, Statement, Table, Value, Waits,
 };
 use litemap::LiteMap;
-
-use super::order::Status;
-use super::wire::{Query, Response, Transaction, Unread};
-use super::{ORDER, PRICE, SHOPS, event, laws};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine, Slip, Stamp};
-use crate::connection::{self, Ticket};
-use crate::ledger::{Booked, Booking, Cents, Score};
-use crate::wording::{Phrase, Timed, TimerWords, idle_in_transaction};
-use crate::{Glance, Row};
 
 /// PostgreSQL's `idle_in_transaction_session_timeout`.
 const IDLE: Span = Span::s(10);

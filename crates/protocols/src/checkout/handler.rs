@@ -3,13 +3,12 @@
 //!
 //! The database is PostgreSQL at read committed. A transaction begins with its first write, or its first locking read.
 
+use faultline_arenas::checkout::ORDER;
+use faultline_arenas::checkout::notification::{Attempt, Notification};
+use faultline_arenas::checkout::order::{Status, Trade, TradeNo};
+use faultline_arenas::checkout::wire::Api;
 use faultline_kernel::Rare;
 use faultline_sql::{Change, Condition, Locking, Statement};
-
-use super::ORDER;
-use super::notification::{Attempt, Notification};
-use super::order::{Status, Trade, TradeNo};
-use super::wire::Api;
 
 /// A shop's choices between mistakes and cures.
 #[derive(Clone, Copy, Debug)]

@@ -19,19 +19,18 @@
 //! refund would be paid again, and a second full refund refused. Unlike both, this provider refunds at once, and sends
 //! no notification of it.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::checkout::notification::{Attempt, Notification};
+use faultline_arenas::checkout::order::{Trade, TradeNo};
+use faultline_arenas::checkout::wire::{Api, Http, Response};
+use faultline_arenas::checkout::{CUSTOMER, ORDER, PRICE, SHOPS, event};
+use faultline_arenas::connection::{self, Ticket};
+use faultline_arenas::ledger::{Account, Booked, Booking, Cents, Score};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rare, Rule, Span, phrase, rule};
-
-use super::notification::{Attempt, Notification};
-use super::order::{Trade, TradeNo};
-use super::wire::{Api, Http, Response};
-use super::{CUSTOMER, ORDER, PRICE, SHOPS, event};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Slip, Stamp};
-use crate::connection::{self, Ticket};
-use crate::ledger::{Account, Booked, Booking, Cents, Score};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The wait after each attempt, in seconds. The last attempt comes 24 hours and 4 minutes after the first, and has 5 s
 /// to be answered.

@@ -1,15 +1,14 @@
 //! Redis as a node, for a shop that keeps the ids of notifications there. The keys never expire, but a crash empties
 //! it.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine};
+use faultline_arenas::checkout::notification::Notification;
+use faultline_arenas::checkout::wire::{Response, SetId};
+use faultline_arenas::connection::{self, Ticket};
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, phrase, rule};
-
-use super::notification::Notification;
-use super::wire::{Response, SetId};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine};
-use crate::connection::{self, Ticket};
-use crate::{Glance, Never, Row};
 
 pub(super) struct Redis;
 

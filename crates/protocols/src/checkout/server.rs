@@ -1,20 +1,20 @@
 //! A process that runs the shop's code, one task at a time: a shop server for requests, or the job for its rounds.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine};
+use faultline_arenas::checkout::notification::{Attempt, Notification};
+use faultline_arenas::checkout::order::{Status, Trade};
+use faultline_arenas::checkout::wire::{Api, Http, Query, Response, SetId, Transaction, Unread};
+use faultline_arenas::checkout::{CUSTOMER, DATABASE, PROVIDER, REDIS, event};
+use faultline_arenas::connection::{self, Connection, Numbering, Starts};
+use faultline_arenas::ledger::Score;
+use faultline_arenas::wording::{Phrase, Timed, TimerWords, reply_timeout};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
 use faultline_sql::{Locking, Reply, SqlError};
 
 use super::handler::{Heard, Shop, Step, Task, Work};
-use super::notification::{Attempt, Notification};
-use super::order::{Status, Trade};
-use super::wire::{Api, Http, Query, Response, SetId, Transaction, Unread};
-use super::{CUSTOMER, DATABASE, PROVIDER, REDIS, event};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine};
-use crate::connection::{self, Connection, Numbering, Starts};
-use crate::ledger::Score;
-use crate::wording::{Phrase, Timed, TimerWords, reply_timeout};
-use crate::{Glance, Row};
 
 /// The time-out for a reply from the database, Redis or the provider.
 const PATIENCE: Span = Span::s(4);

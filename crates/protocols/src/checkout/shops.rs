@@ -1,25 +1,24 @@
 //! Two shops with the same code. The first has nothing but notifications, so each of its mistakes does damage at once.
 //! In the second, one cure often covers for the lack of another.
 
+use faultline_arenas::Entry;
+use faultline_arenas::card::Machine;
+use faultline_arenas::checkout::ARENA;
+use faultline_arenas::checkout::notification::Notification;
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
 
 use super::handler::{Attempts, Completion, Early, Older, Shop};
-use super::notification::Notification;
+use super::nodes::open;
 use super::words::{
     ANSWER, ATTEMPTS, CANCEL, COMPLETE, CUSTOMER, DUPLICATES, EARLY, EVENTS, EXPIRED, EXPIRY,
     OLDER, ONE_EVENT_A_PAYMENT, PAID_ORDER, PAYMENT, PAYS_AFTER, RECOVERY, TWO_PAGES,
 };
-use super::{ARENA, open};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::Law;
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Notes};
-
-pub(super) const NOTES: Notes = Notes::NONE;
 
 pub(super) static ENTRIES: &[Entry] = &[
     Entry {

@@ -1,12 +1,9 @@
 //! The settings of the arena, what is not modelled, and its terms.
 
+use faultline_arenas::assumption::Assumption;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::assumption::Assumption;
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const DUPLICATES: Switch = Switch {
     name: "duplicates",
@@ -444,5 +441,3 @@ pub(super) const EXPIRY: Quantity = Quantity {
     ),
     range: Range::Time { default: Span::s(1800), least: Span::s(1), most: Span::s(7200) },
 };
-
-pub(super) const NOTES: Notes = notes!("checkout");

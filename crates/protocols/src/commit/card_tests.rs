@@ -1,13 +1,13 @@
 //! Tests that the nodes' cards show the important state of a run.
 
+use faultline_arenas::Entry;
+use faultline_arenas::card::{Item, Tally};
+use faultline_arenas::settings::Settings;
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::{Action, NodeId, Seed, Step};
 
 use super::{outbox, seata_at, tcc, two_phase};
-use crate::Entry;
-use crate::card::{Item, Tally};
-use crate::settings::Settings;
-use crate::simulation::Simulation;
-use crate::wording::Phrase;
 
 /// A run that a test steps through while it checks the cards.
 pub(crate) struct Story(Simulation);

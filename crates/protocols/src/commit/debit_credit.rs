@@ -5,19 +5,19 @@
 //!
 //! This is the arena's smallest protocol. It shows the problem that the others solve.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Machine};
+use faultline_arenas::commit::wire::Request as Customer;
+use faultline_arenas::commit::{AMOUNT, ARENA, LAWS, Nodes, WORKLOAD, Workload, items};
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::ledger::{Booked, Booking, Cents, PaymentId, Score};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Never};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, rule};
 
 use super::local::{Key, LocalBank, Request};
-use super::wire::Request as Customer;
-use super::{AMOUNT, ARENA, LAWS, Nodes, WORKLOAD, Workload, items};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Machine};
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Never, Notes};
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -45,8 +45,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     ),
 )
 .weaknesses(&[weakness(SpotFault::Crash(Span::s(1)), Machine::Worker, "dual write")])];
-
-pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]
 struct Service {

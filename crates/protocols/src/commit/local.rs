@@ -2,19 +2,19 @@
 
 use std::fmt;
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::commit::event::saga::{BOUNCES, CLOSES};
+use faultline_arenas::commit::wire::Audit;
+use faultline_arenas::commit::words::BOOKING;
+use faultline_arenas::commit::{AMOUNT, FIRST_BANK, call, event, items, under_way};
+use faultline_arenas::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
-
-use super::saga::event::{BOUNCES, CLOSES};
-use super::wire::Audit;
-use super::{AMOUNT, FIRST_BANK, call, event, items, under_way};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Slip, Stamp};
-use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::wording::{MessageWords, Phrase, Worded, says};
-use crate::{Glance, Never, Row};
 
 /// An idempotency key, which ensures that a repeated request is booked only once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -112,7 +112,6 @@ impl Worded for Request {
     }
 }
 
-pub(crate) const BOOKING: Text = Text::new("booking {}", "记账 {}");
 /// An amount, and the key that it was booked with.
 pub(crate) const KEYED: Text = Text::new("{}, key {}", "{}，幂等键 {}");
 const CLOSED: Text = Text::new("closed", "已注销");

@@ -3,18 +3,18 @@
 //! This is the smallest lock, and shows what the others are for. Two workers read "unpaid" before either
 //! has charged, and both charge. With `key: per-order` the bank takes the second charge for a repeat.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::dialect::Dialect;
+use faultline_arenas::event::{Verb, verbs};
+use faultline_arenas::lock::{
+    self, Cx, Job, KEY, LAWS_WITHOUT_LOCK, Lock, ORDER, Progress, WORKLOAD, open,
+};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Arena, Entry, Never};
 use faultline_kernel::Rule;
 use faultline_kernel::text::Text;
-
-use super::{Cx, Job, KEY, Lock, ORDER, Progress, WORKLOAD, open};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::dialect::Dialect;
-use crate::event::{Verb, verbs};
-use crate::ledger::Law;
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Arena, Entry, Never, Notes};
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -29,27 +29,11 @@ pub(crate) static ENTRIES: &[Entry] = &[Entry {
     open: |settings| open(settings, NoLock, []),
 }];
 
-pub(crate) const NOTES: Notes = Notes::NONE;
-
 /// A variant of the arena whose texts do not mention a lock.
 pub(super) static ARENA: Arena = Arena {
-    laws: &LAWS,
+    laws: &LAWS_WITHOUT_LOCK,
     bars: Text::new("Bars show who works on the order.", "横条表示谁正在处理订单。"),
-    ..super::ARENA
-};
-
-pub(super) const LAWS: [Law; 6] = {
-    let mut laws = super::LAWS;
-    laws[1] = Law {
-        title: Text::new("One worker at a time", "同一时刻只有一个 worker 处理"),
-        sentence: Text::new(
-            "Two workers never work on the same order at once.",
-            "任何时刻都不会有两个 worker 同时处理同一个订单。",
-        ),
-        breach: Text::new("two workers on one order", "订单被同时处理"),
-        ..Law::AT_MOST_ONE_HOLDER
-    };
-    laws
+    ..lock::ARENA
 };
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(

@@ -1,10 +1,9 @@
 //! Reports who holds the lock according to its server, and emits events when the holder changes.
 
+use faultline_arenas::actor::{Actor, Cx};
+use faultline_arenas::ledger::{Claim, Claimed, Score};
+use faultline_arenas::lock::{ORDER, call, event};
 use faultline_kernel::NodeId;
-
-use super::{ORDER, call, event};
-use crate::actor::{Actor, Cx};
-use crate::ledger::{Claim, Claimed, Score};
 
 /// Adds the holder that `server` has on record to the score, for the laws and the timeline's bars.
 pub(super) fn report(server: NodeId, holder: Option<NodeId>, score: &mut Score) {

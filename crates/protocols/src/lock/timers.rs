@@ -1,8 +1,7 @@
 //! The timers that the clients of most locks share.
 
+use faultline_arenas::wording::{Timed, TimerWords, reply_timeout};
 use faultline_kernel::text::Text;
-
-use crate::wording::{Timed, TimerWords, reply_timeout};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {

@@ -1,12 +1,11 @@
 //! Parts of cards that several queues share.
 
+use faultline_arenas::card::{Item, Slip, Stamp};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::short;
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Span, phrase};
-
-use super::short;
-use crate::card::{Item, Slip, Stamp};
-use crate::ledger::PaymentId;
-use crate::wording::Phrase;
 
 pub(super) const WAITING: Text = Text::new("waiting", "等待中");
 

@@ -8,13 +8,12 @@
 //! Real clients renew a blocking request every few seconds. That would fill the picture, so a worker probes less and
 //! less often, and after a long wait it notices a loss later than they do.
 
+use faultline_arenas::actor::{Actor, Cx, Message};
+use faultline_arenas::queue::worker::{Context, Feed, Heard, IGNORED, Token};
+use faultline_arenas::queue::{QUEUE, short};
+use faultline_arenas::wording::{MessageWords, PROBE, Phrase, Timed, TimerWords, Worded, says};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, ran};
-
-use super::worker::{Context, Feed, Heard, IGNORED, Token};
-use super::{QUEUE, short};
-use crate::actor::{Actor, Cx, Message};
-use crate::wording::{MessageWords, PROBE, Phrase, Timed, TimerWords, Worded, says};
 
 /// The waits between probes, in seconds. BullMQ gives up a blocking request after the first.
 const WAITS: [u64; 5] = [6, 24, 96, 384, 1_536];

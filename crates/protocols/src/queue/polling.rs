@@ -1,9 +1,8 @@
 //! Polling a database for jobs: the back-off while there are none, and the time-out for a reply.
 
+use faultline_arenas::wording::{Timed, TimerWords, reply_timeout};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::wording::{Timed, TimerWords, reply_timeout};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Wait {

@@ -1,13 +1,12 @@
 //! The words of the recipe whose calls are refunds.
 
+use faultline_arenas::dialect::Dialect;
+use faultline_arenas::event::{Verb, verbs};
+use faultline_arenas::{Arena, wallet};
 use faultline_kernel::text::Text;
 
-use crate::Arena;
-use crate::dialect::Dialect;
-use crate::event::{Verb, verbs};
-
 pub(super) static ARENA: Arena =
-    Arena { payment: Text::new("Refund {id}", "退款 #{id}"), ..super::ARENA };
+    Arena { payment: Text::new("Refund {id}", "退款 #{id}"), ..wallet::ARENA };
 
 pub(super) static DIALECT: Dialect =
     Dialect { verbs: &VERBS, request: Some(Text::new("refund", "退款")), ..Dialect::PLAIN };

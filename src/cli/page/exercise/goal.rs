@@ -3,13 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use faultline_arenas::wording::next_statement;
 use faultline_engine::Timeline;
 use faultline_engine::explain::weak_spots::MOST_PLAYED;
 use faultline_engine::run::turns::has_turn;
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_lessons::{FaultGoal, GoalTry};
-use faultline_protocols::wording::next_statement;
 use serde::{Deserialize, Serialize};
 
 use crate::class::goal::{GoalCounts, GoalMove, GoalSlide, goal_with_id, take_turns};

@@ -1,13 +1,13 @@
 //! Two runs on one timeline: how they differ, and how each ends.
 
+use faultline_arenas::settings::Setting;
+use faultline_arenas::weakness::Weakness;
 use faultline_engine::catalog::Setup;
 use faultline_engine::replay::interference;
 use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lab::rivals::{DOES_NOT_FIT, RunOutcome};
 use faultline_lessons::mistakes::weaknesses::safeguards_against;
-use faultline_protocols::settings::Setting;
-use faultline_protocols::weakness::Weakness;
 
 use crate::page::player::run::Run;
 use crate::page::player::settings::form::SEED;

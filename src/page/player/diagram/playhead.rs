@@ -1,6 +1,7 @@
 //! Draws the parts that depend on the playhead: its line and handle, the overlay that dims later
 //! steps, each lane's name and state, and a drag handle on each message in flight.
 
+use faultline_arenas::simulation::Health;
 use faultline_engine::words::stage::CRASHED;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
@@ -8,7 +9,6 @@ use faultline_lab::rivals::RunOutcome;
 use faultline_pictures::scene::labels::{Face, Label, Rect, width};
 use faultline_pictures::scene::wording::{ARRIVES_IN, MESSAGE, PAUSED, STEP_AT};
 use faultline_pictures::scene::{Frame, HANDLE, Lane, Scene, clock, duration};
-use faultline_protocols::simulation::Health;
 use yew::prelude::*;
 
 use super::TimelineProps;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::simulation::Health;
 use faultline_engine::explain::weak_spots::{
     Baseline, MOST_PLAYED, Reduction, Spot, SpotFault, SpotOutcome, SpotTarget,
 };
@@ -10,7 +11,6 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{BranchId, Instruction, Timeline};
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::simulation::Health;
 use yew::prelude::*;
 
 use super::spot_name::spot_name;

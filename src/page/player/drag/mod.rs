@@ -17,8 +17,8 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
+use faultline_arenas::program::{self, Language};
 use faultline_engine::words::Text;
-use faultline_protocols::program::{self, Language};
 
 use super::Player;
 use super::cx::PageCx;

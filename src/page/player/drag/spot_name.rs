@@ -1,12 +1,12 @@
 //! Names a fault's spot by the steps around it: `after both votes, before the decision`.
 
+use faultline_arenas::ledger::Claimed;
 use faultline_engine::Timeline;
 use faultline_engine::explain::weak_spots::{Spot, SpotTarget};
 use faultline_engine::words::narrate::{phrase, span, spoken_names, subject};
 use faultline_engine::words::{Lang, say};
 use faultline_kernel::{Action, Fate, NodeId, Span};
 use faultline_pictures::key_moments::{KeyKind, KeyMoment};
-use faultline_protocols::ledger::Claimed;
 
 use crate::page::player::free_play::cluster;
 

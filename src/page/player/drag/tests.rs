@@ -1,3 +1,4 @@
+use faultline_arenas::ARENAS;
 use faultline_engine::explain::weak_spots::{
     MOST_MAPPED, MOST_PLAYED, Spot, SpotFault, SpotPlan, SpotTarget,
 };
@@ -6,7 +7,6 @@ use faultline_engine::{RunFault, Script, Timeline, catalog};
 use faultline_kernel::Span;
 use faultline_lab::weak_spots::SpotPainter;
 use faultline_lessons::mistakes::spot_plan;
-use faultline_protocols::ARENAS;
 use faultline_tiers::by_tier;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};

@@ -1,16 +1,16 @@
 //! A cluster in free play: its size, whether a majority is connected, and its one-click faults.
 
+use faultline_arenas::agree::event::OVERWRITES;
+use faultline_arenas::card::Machine;
+use faultline_arenas::ledger::Claimed;
+use faultline_arenas::settings::{Quantity, Range};
+use faultline_arenas::simulation::{Health, Simulation};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::catalog::{Entry, Setup};
 use faultline_engine::run::partition::Partition;
 use faultline_engine::words::{Text, narrate};
 use faultline_engine::{By, Instruction, Timeline};
 use faultline_kernel::{Action, NodeId, Rng, Span, Step};
-use faultline_protocols::agree::event::OVERWRITES;
-use faultline_protocols::card::Machine;
-use faultline_protocols::ledger::Claimed;
-use faultline_protocols::settings::{Quantity, Range};
-use faultline_protocols::simulation::{Health, Simulation};
-use faultline_protocols::wording::Phrase;
 
 const CAN_TALK: Text = Text::new("{} of {} can talk: a majority", "{}/{} 互通：过半");
 const TOO_FEW: Text = Text::new("{} of {} can talk: no majority", "{}/{} 互通：未过半");

@@ -1,11 +1,11 @@
 //! Free play from given logs: starting from them, letting one replica stand, and the votes that it gets.
 
+use faultline_arenas::agree::event::{DENIES, STANDS, VOTES};
+use faultline_arenas::settings::Settings;
+use faultline_arenas::simulation::Event;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_kernel::{NodeId, Span};
-use faultline_protocols::agree::event::{DENIES, STANDS, VOTES};
-use faultline_protocols::settings::Settings;
-use faultline_protocols::simulation::Event;
 
 use super::cluster;
 use crate::page::player::Player;

@@ -10,6 +10,8 @@ pub(crate) mod summary;
 pub(crate) mod tasks;
 pub(crate) mod tries;
 
+use faultline_arenas::playground::Playground;
+use faultline_arenas::settings::Value;
 use faultline_engine::catalog::{Entry, Setup};
 use faultline_engine::explain::weak_spots::MOST_PLAYED;
 use faultline_engine::own_code::grid::all_at_once;
@@ -17,8 +19,6 @@ use faultline_engine::replay::interference::{self, Interference};
 use faultline_engine::{Instruction, News, Rule, Timeline, Trigger, Until};
 use faultline_kernel::{Action, Span};
 use faultline_lessons::{Closing, Lesson};
-use faultline_protocols::playground::Playground;
-use faultline_protocols::settings::Value;
 
 use tasks::{Task, tasks};
 

@@ -1,5 +1,7 @@
 //! Free play: opening a protocol, its customers' requests, and changes to the list of faults.
 
+use faultline_arenas::ledger::Settlement;
+use faultline_arenas::settings::{Setting, Settings};
 use faultline_engine::catalog::Entry;
 use faultline_engine::explain::cures;
 use faultline_engine::own_names::OwnNames;
@@ -8,8 +10,6 @@ use faultline_engine::replay::{self};
 use faultline_engine::run::turns;
 use faultline_engine::{Instruction, Lapse, Timeline};
 use faultline_kernel::{Action, NodeId, Refusal, Seed, Span};
-use faultline_protocols::ledger::Settlement;
-use faultline_protocols::settings::{Setting, Settings};
 
 use super::Guide;
 use super::requests::{RequestAction, RequestButton};

@@ -1,14 +1,14 @@
 //! The customers' buttons. If the workload has no unused request of a kind, a press enlarges the workload.
 
+use faultline_arenas::Role;
+use faultline_arenas::playground::{Further, Request};
+use faultline_arenas::settings::{Range, Settings};
+use faultline_arenas::simulation::{CommandView, Health};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::{Text, narrate};
 use faultline_engine::{Instruction, Timeline};
 use faultline_kernel::{Action, NodeId, Protocol};
-use faultline_protocols::Role;
-use faultline_protocols::playground::{Further, Request};
-use faultline_protocols::settings::{Range, Settings};
-use faultline_protocols::simulation::{CommandView, Health};
-use faultline_protocols::wording::Phrase;
 
 use super::cluster;
 

@@ -4,6 +4,8 @@
 //! A task from a script begins as that script without its faults. The script's rules say when each
 //! fault is due. The fault is then injected as a manual action, so that the learner can move it.
 
+use faultline_arenas::ledger::{Law, Verdict};
+use faultline_arenas::playground::{Deed, Try};
 use faultline_engine::catalog::Setup;
 use faultline_engine::replay::interference::{self, Interference, Source};
 use faultline_engine::script::Expectation;
@@ -11,8 +13,6 @@ use faultline_engine::words::text::Said;
 use faultline_engine::{By, Instruction, RunFault, Script, Timeline, Trigger};
 use faultline_kernel::Span;
 use faultline_lessons::Closing;
-use faultline_protocols::ledger::{Law, Verdict};
-use faultline_protocols::playground::{Deed, Try};
 
 use super::{Guide, stories, tries};
 use crate::page::player::run::go_to;

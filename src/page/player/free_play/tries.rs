@@ -1,11 +1,11 @@
 //! An arena's suggested actions (`Try`): performing them, and detecting from a run that they are done.
 
+use faultline_arenas::playground::{Deed, Try};
+use faultline_arenas::simulation::{Health, Simulation};
 use faultline_engine::replay::interference::{self, Interference, Source};
 use faultline_engine::run::partition::Partition;
 use faultline_engine::{By, Instruction, Timeline, Trigger};
 use faultline_kernel::{Action, InFlight, NodeId, Span};
-use faultline_protocols::playground::{Deed, Try};
-use faultline_protocols::simulation::{Health, Simulation};
 
 use super::requests::{RequestAction, RequestButton};
 use super::tasks;

@@ -1,5 +1,6 @@
 //! All machines, side by side: one table of memory, disk and timers, with a column for each machine.
 
+use faultline_arenas::simulation::{Health, NodeView, TimerView};
 use faultline_engine::own_names::Renaming;
 use faultline_engine::words::stage::CRASHED;
 use faultline_engine::words::text::{fill, labelled};
@@ -9,7 +10,6 @@ use faultline_kernel::{NodeId, Rate};
 use faultline_pictures::scene::digits::decimal;
 use faultline_pictures::scene::palette;
 use faultline_pictures::scene::wording::PAUSED;
-use faultline_protocols::simulation::{Health, NodeView, TimerView};
 use yew::prelude::*;
 
 use super::ring;

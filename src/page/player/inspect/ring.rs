@@ -1,10 +1,10 @@
 //! Draws keys on a hash ring and, for comparison, the same keys placed by modulo hashing.
 
+use faultline_arenas::{HashRing, HashedKey};
 use faultline_engine::Timeline;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_pictures::scene::colours;
-use faultline_protocols::{HashRing, HashedKey};
 use yew::prelude::*;
 
 /// The sentence above a ring. Its arguments are the node, the number of keys that move, and the

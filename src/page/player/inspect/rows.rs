@@ -1,5 +1,9 @@
 //! The rows of one machine's memory and disk, with the last change and unsynced writes marked.
 
+use faultline_arenas::Row;
+use faultline_arenas::card::Follower;
+use faultline_arenas::simulation::{Change, NodeView, Simulation};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::Timeline;
 use faultline_engine::own_names::Renaming;
 use faultline_engine::words::stage::{EMPTY, MORE_ITEMS, UNSYNCED};
@@ -7,10 +11,6 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::NodeId;
 use faultline_pictures::stage::initials;
-use faultline_protocols::Row;
-use faultline_protocols::card::Follower;
-use faultline_protocols::simulation::{Change, NodeView, Simulation};
-use faultline_protocols::wording::Phrase;
 use yew::prelude::*;
 
 use crate::page::widgets::context::use_lang;

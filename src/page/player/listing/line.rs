@@ -1,9 +1,9 @@
 //! One line of a listing: badges, code, and notes.
 
+use faultline_arenas::simulation::Health;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::listings::{LineId, Reading};
-use faultline_protocols::simulation::Health;
 use yew::prelude::*;
 
 use super::rows::{Badge, Change, Row};

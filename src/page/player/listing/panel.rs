@@ -2,6 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::program::Language;
+use faultline_arenas::settings::{Setting, Value};
+use faultline_arenas::simulation::Health;
 use faultline_engine::words::narrate::phrase;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate, stage as words};
@@ -10,9 +13,6 @@ use faultline_kernel::{Action, NodeId, Span};
 use faultline_lessons::ReviewTask;
 use faultline_lessons::listings::{LineId, Listing, Listings};
 use faultline_pictures::scene::duration;
-use faultline_protocols::program::Language;
-use faultline_protocols::settings::{Setting, Value};
-use faultline_protocols::simulation::Health;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,6 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::ledger::Claimed;
+use faultline_arenas::simulation::{Health, Simulation};
+use faultline_arenas::wording::Phrase;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::explore::Mistake;
@@ -14,9 +17,6 @@ use faultline_lessons::mistakes::{GuiltyLine, MissingLine, line_to_blame};
 use faultline_lessons::{ReviewTask, Side};
 use faultline_pictures::scene::palette;
 use faultline_pictures::stage::initials;
-use faultline_protocols::ledger::Claimed;
-use faultline_protocols::simulation::{Health, Simulation};
-use faultline_protocols::wording::Phrase;
 
 use super::why_marks::{FigureNumber, WhyMarks};
 use crate::page::player::run::Run;

@@ -1,9 +1,9 @@
+use faultline_arenas::simulation::Health;
 use faultline_engine::words::Lang;
 use faultline_engine::{Script, Timeline};
 use faultline_lessons::LessonState;
 use faultline_lessons::listings::LineId;
 use faultline_pictures::explanation::Explanation;
-use faultline_protocols::simulation::Health;
 
 use super::rows::{Change, ListingTracker, Row};
 use super::why_marks::WhyMarks;

@@ -1,9 +1,9 @@
 //! Decides what the menu offers for the thing that was pressed.
 
+use faultline_arenas::simulation::Health;
 use faultline_engine::run::partition::Partition;
 use faultline_engine::words::{Text, narrate};
 use faultline_kernel::{NodeId, Span};
-use faultline_protocols::simulation::Health;
 
 use super::{FaultMenu, MenuChoice};
 use crate::page::player::drag::goal::how_to_place;

@@ -1,13 +1,13 @@
 //! The choice of how long a delay or a pause lasts, and the leases and time-outs that it outlasts.
 
+use faultline_arenas::Role;
+use faultline_arenas::settings::Value;
+use faultline_arenas::wording::Phrase;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate, stage};
 use faultline_engine::{Timeline, Until};
 use faultline_kernel::{NodeId, Span, TimerChange, sorted};
 use faultline_pictures::scene::duration;
-use faultline_protocols::Role;
-use faultline_protocols::settings::Value;
-use faultline_protocols::wording::Phrase;
 use yew::prelude::*;
 
 const OUTLASTS: Text = Text::new("Outlasts {}.", "会触发{}。");

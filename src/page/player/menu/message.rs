@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::wording::Phrase;
 use faultline_engine::explain::lost_message::LostMessage;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{narrate, stage as words};
@@ -10,7 +11,6 @@ use faultline_kernel::{Action, Fate, InFlight, Span};
 use faultline_lessons::{purposes, scripts};
 use faultline_pictures::scene::wording::MESSAGE;
 use faultline_pictures::stage::Icon;
-use faultline_protocols::wording::Phrase;
 use yew::prelude::*;
 
 use super::content::MenuSubject;

@@ -8,6 +8,7 @@ pub(crate) mod popover;
 mod tests;
 pub(crate) mod view;
 
+use faultline_arenas::simulation::{FlightView, Health};
 use faultline_engine::run::partition::{Cut, Partition};
 use faultline_engine::run::slow::Slow;
 use faultline_engine::words::text::{fill, labelled};
@@ -16,7 +17,6 @@ use faultline_engine::{Instruction, Timeline};
 use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
 use faultline_pictures::scene::duration;
 use faultline_pictures::stage::Icon;
-use faultline_protocols::simulation::{FlightView, Health};
 
 use super::PlayerMessage;
 use super::free_play::cluster;

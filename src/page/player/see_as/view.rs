@@ -1,9 +1,9 @@
 //! Draws See as: the column of what the machine has seen, and the words around the cards of the runs.
 
+use faultline_arenas::simulation::Health;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::NodeId;
-use faultline_protocols::simulation::Health;
 use web_sys::Element;
 use yew::prelude::*;
 

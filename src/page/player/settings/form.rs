@@ -1,10 +1,10 @@
 //! Protocol and settings: a change reruns the same faults.
 
+use faultline_arenas::ARENAS;
+use faultline_arenas::settings::{Choice, Switch, Value};
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::Text;
 use faultline_engine::words::terms::{NOT_MODELLED, PROTOCOL};
-use faultline_protocols::ARENAS;
-use faultline_protocols::settings::{Choice, Switch, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -55,7 +55,7 @@ pub(crate) fn settings(props: &BoardProps, sliders: &[NumberSlider]) -> Html {
                 <select onchange={choose}>
                     { for ARENAS.iter().map(|arena| html! {
                         <optgroup label={arena.title.say(props.lang)}>
-                            { for arena.names.iter().map(|name| html! {
+                            { for arena.names().iter().map(|name| html! {
                                 <option value={format!("{}/{}", arena.id, name.id)}
                                     selected={*arena == setup.entry.arena && name.id == setup.entry.id}>
                                     { name.title.say(props.lang) }

@@ -1,11 +1,11 @@
 //! The numbers in Settings: each has a field, a slider, and the outcomes of its values in words.
 
+use faultline_arenas::settings::{Quantity, Settings};
 use faultline_engine::explain::what_if::Dial;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate, what_if};
 use faultline_kernel::Span;
 use faultline_lab::tracks::TrackStretch;
-use faultline_protocols::settings::{Quantity, Settings};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! Tests that machines keep their positions on the stage.
 
+use faultline_arenas::Role;
 use faultline_engine::Instruction;
 use faultline_kernel::{Action, NodeId};
 use faultline_lessons::{LessonState, with_recipes};
 use faultline_pictures::scene::labels::Rect;
-use faultline_protocols::Role;
 use faultline_tiers::sweep;
 
 use super::*;

@@ -1,13 +1,13 @@
 //! The verdict at the top of the stage: what happened to the money.
 
+use faultline_arenas::Arena;
+use faultline_arenas::ledger::{Books, Law, Settlement};
+use faultline_arenas::playground::{Playground, REQUESTS};
 use faultline_engine::own_code::grid;
 use faultline_engine::own_names::Renaming;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text, narrate};
-use faultline_protocols::Arena;
-use faultline_protocols::ledger::{Books, Law, Settlement};
-use faultline_protocols::playground::{Playground, REQUESTS};
 use yew::prelude::*;
 
 use super::laws::BROKEN_AT;

@@ -1,12 +1,12 @@
 //! The laws, and whether this run keeps them.
 
+use faultline_arenas::ledger::{Law, Verdict};
 use faultline_engine::Timeline;
 use faultline_engine::script::{LawReport, judge};
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lab::Command;
-use faultline_protocols::ledger::{Law, Verdict};
 use yew::prelude::*;
 
 use super::board::BoardProps;

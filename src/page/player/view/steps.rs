@@ -3,6 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_arenas::ledger::Verdict;
+use faultline_arenas::simulation::StepRecord;
 use faultline_engine::run::partition;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate, stage};
@@ -10,8 +12,6 @@ use faultline_engine::{By, Timeline};
 use faultline_kernel::{InFlight, TimerChange};
 use faultline_pictures::key_moments::KeyMoment;
 use faultline_pictures::scene::slots::Slots;
-use faultline_protocols::ledger::Verdict;
-use faultline_protocols::simulation::StepRecord;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -1,12 +1,12 @@
 //! A fix as removed and added lines, or as an excerpt of another protocol.
 
+use faultline_arenas::settings::Setting;
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::Text;
 use faultline_engine::words::narrate::{phrase, protocol_title, setting};
 use faultline_engine::words::text::labelled;
 use faultline_lessons::listings::Listings;
 use faultline_lessons::listings::diff::{Edit, WHOLE_LISTING, diff, whole};
-use faultline_protocols::settings::Setting;
 use yew::prelude::*;
 
 use crate::page::widgets::context::use_lang;

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::Timeline;
 use faultline_engine::words::Lang;
 use faultline_lab::Shown;
 use faultline_lab::run_text::RunTextAsk;
 use faultline_pictures::explanation::Explanation;
-use faultline_protocols::ledger::Law;
 use yew::prelude::*;
 
 use crate::page::player::scripts;

@@ -13,13 +13,13 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::catalog::Setup;
 use faultline_engine::script::Show;
 use faultline_engine::words::Lang;
 use faultline_engine::{BranchId, News, Timeline};
 use faultline_lessons::{Interlude, LessonState};
 use faultline_pictures::explanation::Explanation;
-use faultline_protocols::ledger::Law;
 
 use super::sheet::panel::visit_finding;
 use crate::page::base::route::Route;

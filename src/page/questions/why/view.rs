@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::program::Language;
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_lab::run_text::RunTextAsk;
 use faultline_pictures::explanation::NumberedSentence;
-use faultline_protocols::program::Language;
 use gloo::utils::{document, window};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::program::Language;
+use faultline_arenas::settings::Setting;
 use faultline_engine::script::Unmet;
 use faultline_engine::words::Lang;
 use faultline_lab::repair::RepairAsk;
-use faultline_protocols::program::Language;
-use faultline_protocols::settings::Setting;
 
 use super::{CodeScreen, YourCode};
 use crate::page::base::notice::Notice;

@@ -14,10 +14,10 @@ mod texts;
 mod twin;
 pub(crate) mod view;
 
+use faultline_arenas::program::Language;
+use faultline_arenas::settings::Setting;
 use faultline_engine::catalog::Setup;
 use faultline_lab::Command;
-use faultline_protocols::program::Language;
-use faultline_protocols::settings::Setting;
 use yew::Html;
 
 use super::learn::repair::checks::Checks;

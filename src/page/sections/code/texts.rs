@@ -1,9 +1,9 @@
 //! The editors' texts. When typed text is replaced, it is kept as a spare text, which its editor offers to restore.
 
+use faultline_arenas::program::{Language, recipes, transfer};
+use faultline_arenas::wallet;
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
-use faultline_protocols::program::{Language, recipes, transfer};
-use faultline_protocols::wallet;
 
 use super::YourCode;
 use super::answer::Opened;

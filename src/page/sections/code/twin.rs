@@ -1,8 +1,8 @@
 //! Opens a built-in protocol's twin, its runnable Python or SQL, in an editor with the settings of the current run.
 
+use faultline_arenas::program::Language;
+use faultline_arenas::settings::Setting;
 use faultline_engine::catalog::{self, Setup};
-use faultline_protocols::program::Language;
-use faultline_protocols::settings::Setting;
 
 use super::YourCode;
 use crate::page::base::section::Editor;

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use faultline_arenas::ledger::Verdict;
 use faultline_engine::link::End;
 use faultline_engine::replay::interference::{self, Interference};
 use faultline_engine::script::judge;
 use faultline_engine::words::Lang;
 use faultline_engine::{Script, Timeline};
 use faultline_lessons::{LESSONS, Lesson, LessonState, Side};
-use faultline_protocols::ledger::Verdict;
 use faultline_tiers::sweep;
 
 use crate::page::base::message::PageMessage;

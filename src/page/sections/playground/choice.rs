@@ -1,7 +1,7 @@
 //! What the Playground's home says about a protocol, and which ones a query finds.
 
+use faultline_arenas::descriptor::Guarantee;
 use faultline_engine::catalog::{self, Entry};
-use faultline_protocols::descriptor::Guarantee;
 
 use crate::page::base::route::find_protocol;
 use crate::page::sections::learn::find::Found;
@@ -22,8 +22,8 @@ pub(super) fn protocols_in(found: &Found) -> Vec<&'static Entry> {
 
 #[cfg(test)]
 mod tests {
+    use faultline_arenas::settings::Value;
     use faultline_engine::words::Lang;
-    use faultline_protocols::settings::Value;
 
     use super::*;
     use crate::page::base::message::PageMessage;

@@ -3,10 +3,10 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use faultline_arenas::program;
 use faultline_engine::link::{PREFIX, unpack};
 use faultline_engine::words::Lang;
 use faultline_lessons::plan::Plan;
-use faultline_protocols::program;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::{Interval, Timeout};
 use web_sys::{Event, Storage};

@@ -18,11 +18,11 @@ mod tests;
 
 use std::sync::Arc;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::script::MOST_BYTES;
 use faultline_lessons::Lesson;
 use faultline_lessons::exercise::Exercise;
 use faultline_lessons::plan::Plan;
-use faultline_protocols::ledger::Law;
 
 use super::state::State;
 use crate::class::lead::QuestionPhase;

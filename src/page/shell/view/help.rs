@@ -1,10 +1,9 @@
 //! Help: a picture of the page's loop, the legend, the glossary, the manual and the keys.
 
 use faultline_engine::words::stage::LEGEND;
-use faultline_engine::words::terms::{self, GLOSSARY_TITLE, NOT_MODELLED};
+use faultline_engine::words::terms::{self, GLOSSARY_TITLE, NOT_MODELLED, Term};
 use faultline_engine::words::{Lang, Text};
 use faultline_kernel::sorted;
-use faultline_protocols::glossary::Term;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -21,8 +21,8 @@ pub(crate) mod worker;
 
 use std::cell::Cell;
 
+use faultline_arenas::program;
 use faultline_engine::words::Lang;
-use faultline_protocols::program;
 use yew::Callback;
 
 use super::saved::local_storage;

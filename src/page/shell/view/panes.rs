@@ -2,10 +2,10 @@
 //!
 //! The user's choice has priority and is remembered. Otherwise, a lesson's part opens the panes that it needs.
 
+use faultline_arenas::program::Language;
 use faultline_engine::script::{Show, View};
 use faultline_engine::words::{Text, stage as words};
 use faultline_lessons::ReviewTask;
-use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use crate::page::base::choices::DisplayMode;

@@ -1,6 +1,6 @@
 //! Loads the interpreter or the parser that the shown run has lacked.
 
-use faultline_protocols::program::{self, Language};
+use faultline_arenas::program::{self, Language};
 use yew::prelude::*;
 
 use super::history;

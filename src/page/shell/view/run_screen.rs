@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::program::Language;
 use faultline_engine::script::View;
 use faultline_engine::words::Text;
 use faultline_lessons::ReviewTask;
 use faultline_pictures::scene::Frame;
-use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use super::panes::{CodeExtent, shows_story, shows_whole_code, use_panes};

@@ -1,8 +1,8 @@
 //! Finds a run that is the user's so far, and ends differently. A lock's holder can see nothing wrong yet: the pause
 //! that lets its lease run out is still to come.
 
-use faultline_protocols::ledger::Payment;
-use faultline_protocols::weakness::{SpotFault, Weakness};
+use faultline_arenas::ledger::Payment;
+use faultline_arenas::weakness::{SpotFault, Weakness};
 
 use super::{Alike, Change, OtherRun};
 use crate::explain::weak_spots::{Baseline, Reduction};

@@ -1,10 +1,10 @@
 //! The facts in which two runs can differ: money, decisions, and who holds or leads. They come from scores and events.
 
+use faultline_arenas::Role;
+use faultline_arenas::commit::event::{ABORTS, COMMITS};
+use faultline_arenas::ledger::{Booked, Booking, Cents, Claimed, Law, PaymentId};
+use faultline_arenas::simulation::{Event, Health, Simulation, StepRecord};
 use faultline_kernel::{NodeId, sorted};
-use faultline_protocols::Role;
-use faultline_protocols::commit::event::{ABORTS, COMMITS};
-use faultline_protocols::ledger::{Booked, Booking, Cents, Claimed, Law, PaymentId};
-use faultline_protocols::simulation::{Event, Health, Simulation, StepRecord};
 
 use crate::Timeline;
 

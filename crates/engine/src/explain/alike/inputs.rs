@@ -1,7 +1,7 @@
 //! What each node of the user's run has got, and when.
 
+use faultline_arenas::actor::{Message, System, World};
 use faultline_kernel::{Action, NodeId, Protocol, Span};
-use faultline_protocols::actor::{Message, System, World};
 
 use crate::{By, Timeline};
 

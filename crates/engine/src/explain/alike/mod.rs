@@ -15,9 +15,9 @@ mod probe;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use faultline_arenas::Role;
+use faultline_arenas::simulation::Health;
 use faultline_kernel::{Action, Delivery, NodeId, Protocol, Span};
-use faultline_protocols::Role;
-use faultline_protocols::simulation::Health;
 
 use crate::run::partition::Partition;
 use crate::{RunFault, Timeline};

@@ -5,9 +5,9 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::event::Happening;
+use faultline_arenas::simulation::{Event, Health, Simulation};
 use faultline_kernel::{Action, InFlight, NodeId, Seed, Span, Step};
-use faultline_protocols::event::Happening;
-use faultline_protocols::simulation::{Event, Health, Simulation};
 
 use super::facts::Facts;
 use super::inputs::{Input, Inputs, Received};

@@ -7,8 +7,8 @@
 mod align;
 mod signature;
 
+use faultline_arenas::ledger::Books;
 use faultline_kernel::sorted;
-use faultline_protocols::ledger::Books;
 use litemap::LiteMap;
 
 use crate::catalog::Arena;

@@ -1,7 +1,7 @@
 //! Describes a step so that it can be compared across runs: with names instead of node ids, and without times.
 
+use faultline_arenas::simulation::{Event, StepRecord};
 use faultline_kernel::{Action, Fingerprint};
-use faultline_protocols::simulation::{Event, StepRecord};
 
 use super::align::SAME;
 use super::{Alike, Side};

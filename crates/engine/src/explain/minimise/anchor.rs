@@ -1,7 +1,7 @@
 //! Ties instructions to events instead of step counts: `when worker-a acquires pause worker-a 40s`.
 
+use faultline_arenas::simulation::Event;
 use faultline_kernel::{Action, Span};
-use faultline_protocols::simulation::Event;
 
 use super::drafts::{Draft, Item, Minimiser, items, merged};
 use crate::run::instruction::{Anchor, Instruction, Move, Rule, Trigger, Until};

@@ -1,7 +1,7 @@
 //! Tries smaller drafts of a script.
 
+use faultline_arenas::ledger::Law;
 use faultline_kernel::Span;
-use faultline_protocols::ledger::Law;
 
 use super::RunFilter;
 use crate::replay::rerun::{Breach, StepBudget, breach, patience};

@@ -9,8 +9,8 @@ mod anchor;
 mod drafts;
 mod round_numbers;
 
+use faultline_arenas::ledger::{Law, Verdict};
 use faultline_kernel::Action;
-use faultline_protocols::ledger::{Law, Verdict};
 
 use super::reduce::reduce;
 use crate::run::instruction::{Instruction, Move, Rule, Until};

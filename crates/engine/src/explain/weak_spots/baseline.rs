@@ -3,8 +3,8 @@
 use std::cell::OnceCell;
 use std::ops::RangeInclusive;
 
+use faultline_arenas::playground::Playground;
 use faultline_kernel::{Action, Protocol, Span};
-use faultline_protocols::playground::Playground;
 use serde::Serialize;
 
 use super::harm::{MOST_PLAYED, has_own_harm, is_harmed};

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::weakness::Weakness;
 use faultline_kernel::text::Said;
-use faultline_protocols::weakness::Weakness;
 
 use super::SpotFault;
 use crate::catalog::Setup;

@@ -1,8 +1,8 @@
 //! Judges the effect of a fault by comparing the run that has it with the baseline.
 
+use faultline_arenas::ledger::{Law, Settlement};
+use faultline_arenas::wallet;
 use faultline_kernel::Span;
-use faultline_protocols::ledger::{Law, Settlement};
-use faultline_protocols::wallet;
 use serde::{Deserialize, Serialize};
 
 use super::{Baseline, SpotFault};

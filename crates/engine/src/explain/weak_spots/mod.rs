@@ -12,7 +12,7 @@ mod open_fault;
 mod plan;
 mod spot;
 
-pub use faultline_protocols::weakness::SpotFault;
+pub use faultline_arenas::weakness::SpotFault;
 
 pub use crate::run::play_out::PlayOut;
 pub use baseline::{Baseline, MOST_MAPPED, Reduction};

@@ -2,8 +2,8 @@
 
 use std::mem::discriminant;
 
+use faultline_arenas::card::Machine;
 use faultline_kernel::{Action, Span};
-use faultline_protocols::card::Machine;
 
 use super::baseline::played;
 use super::{Baseline, MOST_PLAYED, Reduction, SpotFault, SpotPlan};

@@ -4,9 +4,9 @@ use std::cell::OnceCell;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::weakness::Weakness;
 use faultline_kernel::Span;
-use faultline_protocols::card::Machine;
-use faultline_protocols::weakness::Weakness;
 
 use super::baseline::harmed_without_faults;
 use super::harm::{has_own_harm, is_harmed};

@@ -2,9 +2,9 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_arenas::Role;
+use faultline_arenas::card::Machine;
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::Role;
-use faultline_protocols::card::Machine;
 use serde::{Deserialize, Serialize};
 
 use super::{Baseline, MOST_PLAYED, PlayOut, Reduction, SpotFault};

@@ -3,10 +3,10 @@
 //! The same faults run again with other values. A grid of values shows where the outcome changes, and bisection
 //! finds the border.
 
+use faultline_arenas::agree::DEPOSIT_AT;
+use faultline_arenas::ledger::{Books, Claim, Claimed, Law, PaymentId, Settlement, Verdict};
+use faultline_arenas::settings::{Quantity, Range, Value};
 use faultline_kernel::{Action, Span};
-use faultline_protocols::agree::DEPOSIT_AT;
-use faultline_protocols::ledger::{Books, Claim, Claimed, Law, PaymentId, Settlement, Verdict};
-use faultline_protocols::settings::{Quantity, Range, Value};
 use litemap::LiteMap;
 
 use crate::RunFault;

@@ -1,9 +1,9 @@
 //! Finds the earlier steps that each step depends on, from the step records alone. The relation is happened-before
 //! (Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"), extended by timers and faults.
 
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::{Action, Fate, NodeId, TimerChange, sorted};
-use faultline_protocols::simulation::StepRecord;
-use faultline_protocols::wording::Phrase;
 use litemap::LiteMap;
 
 use crate::run::branch::By;

@@ -3,8 +3,8 @@
 
 use std::ops::Range;
 
+use faultline_arenas::ledger::Law;
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::ledger::Law;
 
 use super::causes::rule_of;
 use crate::explain::reduce::reduce;

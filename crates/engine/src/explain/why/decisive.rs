@@ -1,7 +1,7 @@
 //! Finds the steps that changed the facts that a law checks.
 
+use faultline_arenas::ledger::{Fact, Law};
 use faultline_kernel::sorted;
-use faultline_protocols::ledger::{Fact, Law};
 use litemap::LiteMap;
 
 use crate::run::index::Scorecard;

@@ -12,8 +12,8 @@ mod removal;
 mod select_steps;
 mod standstill;
 
+use faultline_arenas::ledger::Law;
 use faultline_kernel::Action;
-use faultline_protocols::ledger::Law;
 
 use crate::replay::rerun::breach;
 use crate::run::timeline::Timeline;

@@ -3,7 +3,7 @@
 //! The replays of `counterfactual` find one set of faults that is enough to break the law. But another fault, even a
 //! later one, may have the same effect as a member of that set. The breach then does not depend on that member.
 
-use faultline_protocols::ledger::Law;
+use faultline_arenas::ledger::Law;
 
 use super::causes::rule_of;
 use crate::replay::interference::{self, Interference, Source};

@@ -1,8 +1,8 @@
 //! Chooses the steps that explain a breach, and links them.
 
+use faultline_arenas::ARENAS;
+use faultline_arenas::ledger::Law;
 use faultline_kernel::{Action, Fate, NodeId, sorted};
-use faultline_protocols::ARENAS;
-use faultline_protocols::ledger::Law;
 use litemap::LiteMap;
 
 use super::causes::{Causes, Tie};

@@ -5,10 +5,10 @@
 //! incoming message, so it waits for ever. Its last step shows what it waits for. In a deadlock, each worker waits for
 //! something that another holds.
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::simulation::{Health, Simulation, StepRecord};
 use faultline_kernel::{NodeId, sorted};
-use faultline_protocols::Role;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::simulation::{Health, Simulation, StepRecord};
 
 use crate::run::timeline::Timeline;
 

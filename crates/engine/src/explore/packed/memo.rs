@@ -2,12 +2,12 @@
 //!
 //! A step is keyed by the node's state, its input, and the remaining times of the timers that it reads.
 
+use faultline_arenas::actor::{Message, System, World};
+use faultline_arenas::event::{Happening, Verb};
 use faultline_kernel::{
     Action, Countdown, Dated, Delivery, Life, NodeId, NodeOf, Protocol, Rate, Rng, Shared, Span,
     Step, TimerChange,
 };
-use faultline_protocols::actor::{Message, System, World};
-use faultline_protocols::event::{Happening, Verb};
 
 use super::interner::{FastMap, Interned, Interner, bytes_of};
 use super::verdicts::Verdicts;

@@ -16,10 +16,10 @@ mod step;
 mod tests;
 mod verdicts;
 
+use faultline_arenas::actor::{System, World};
 use faultline_kernel::{
     Action, Countdown, Disk, Flight, InFlight, Life, Node, NodeId, NodeOf, Rate, Span, Step,
 };
-use faultline_protocols::actor::{System, World};
 
 use super::bounds::Budget;
 use super::state::{HELD, SearchState, is_held};

@@ -1,6 +1,6 @@
 //! Compares packed worlds with the kernel's worlds on random walks.
 
-use faultline_protocols::program::recipes;
+use faultline_arenas::program::recipes;
 use faultline_tiers::{by_tier, sweep};
 use rand::RngExt;
 use rand_pcg::Pcg32;

@@ -1,7 +1,7 @@
 //! Checks the laws on a packed world. The score is built node by node as usual, but each node's report is cached.
 
+use faultline_arenas::ledger::{Cents, Law, Score, Verdict};
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::{Cents, Law, Score, Verdict};
 
 use super::interner::{FastMap, Interner, bytes_of, mix};
 use super::{Memo, Packed};

@@ -1,9 +1,9 @@
 //! The result of a transfer's checks.
 
+use faultline_arenas::commit::series::{SeriesCause, SeriesFailure};
+use faultline_arenas::ledger::{Law, Verdict};
+use faultline_arenas::program::{Coverage, Program};
 use faultline_checker::Why;
-use faultline_protocols::commit::series::{SeriesCause, SeriesFailure};
-use faultline_protocols::ledger::{Law, Verdict};
-use faultline_protocols::program::{Coverage, Program};
 
 use super::TransferCost;
 use crate::fix::Grade;

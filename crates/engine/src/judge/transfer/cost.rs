@@ -1,8 +1,8 @@
 //! What a right transfer costs.
 
+use faultline_arenas::Role;
+use faultline_arenas::commit::event::LOGS;
 use faultline_kernel::{Action, Span};
-use faultline_protocols::Role;
-use faultline_protocols::commit::event::LOGS;
 
 use super::plan::submitted;
 use crate::measure::costs::{forced_writes, locked, messages};

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use faultline_protocols::commit::SERVICE;
-use faultline_protocols::commit::event::{GETS_REFUSAL, RETURNS, TIMES_OUT};
-use faultline_protocols::commit::series::SeriesCause;
-use faultline_protocols::lock::event::RAISES;
-use faultline_protocols::program::Program;
-use faultline_protocols::simulation::Health;
+use faultline_arenas::commit::SERVICE;
+use faultline_arenas::commit::event::{GETS_REFUSAL, RETURNS, TIMES_OUT};
+use faultline_arenas::commit::series::SeriesCause;
+use faultline_arenas::lock::event::RAISES;
+use faultline_arenas::program::Program;
+use faultline_arenas::simulation::Health;
 
 use super::{Conclusion, TransferAnswer};
 use crate::words::{Lang, Text};

@@ -16,9 +16,9 @@ mod words;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+use faultline_arenas::commit::series;
+use faultline_arenas::program::Program;
 use faultline_checker::{Statistics, Why};
-use faultline_protocols::commit::series;
-use faultline_protocols::program::Program;
 
 use crate::catalog::Setup;
 use crate::explore::{Exploration, Outcome};

@@ -8,13 +8,13 @@
 //! Most programs soon repeat themselves, which ends the outage. One that counts its tries has hundreds of openings, and each
 //! costs the interpreter a replay of all earlier calls. So only those are tried that lead up to something new, or to the end.
 
+use faultline_arenas::actor::{World, score};
+use faultline_arenas::commit::event::{ASKS, CALLS, RETURNS, TIMES_OUT};
+use faultline_arenas::commit::{SERVICE, program_situation};
+use faultline_arenas::event::{Event, Happening};
+use faultline_arenas::gateway::MOST_ASKS;
+use faultline_arenas::lock::event::{MEETS_GAP, RAISES};
 use faultline_kernel::{Action, NodeId, Rng, Span, Step};
-use faultline_protocols::actor::{World, score};
-use faultline_protocols::commit::event::{ASKS, CALLS, RETURNS, TIMES_OUT};
-use faultline_protocols::commit::{SERVICE, program_situation};
-use faultline_protocols::event::{Event, Happening};
-use faultline_protocols::gateway::MOST_ASKS;
-use faultline_protocols::lock::event::{MEETS_GAP, RAISES};
 
 use super::plan::{TransferWorld, submitted, without_faults};
 use crate::catalog::Setup;

@@ -3,9 +3,9 @@
 //! No program answers while a bank stays down, so every fault of a search ends within a window that leaves the gateway time
 //! to ask again. `outage` covers what happens later.
 
+use faultline_arenas::program::transfer::{MOST_ASKS, NEXT, REFUSES};
+use faultline_arenas::{Role, gateway};
 use faultline_kernel::{Seed, Span};
-use faultline_protocols::program::transfer::{MOST_ASKS, NEXT, REFUSES};
-use faultline_protocols::{Role, gateway};
 
 use super::outage::Outage;
 use crate::catalog::Setup;

@@ -1,9 +1,9 @@
 //! The failure of a long series of transfers, in words.
 
+use faultline_arenas::commit::AMOUNT;
+use faultline_arenas::commit::series::{SeriesCause, SeriesFailure};
+use faultline_arenas::ledger::Cents;
 use faultline_kernel::text::{Short, fill};
-use faultline_protocols::commit::AMOUNT;
-use faultline_protocols::commit::series::{SeriesCause, SeriesFailure};
-use faultline_protocols::ledger::Cents;
 
 use crate::words::{Lang, Text, say};
 

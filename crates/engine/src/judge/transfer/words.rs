@@ -1,11 +1,11 @@
 //! The answer about a transfer, in words.
 
+use faultline_arenas::commit::event::TIMES_OUT;
+use faultline_arenas::commit::series;
+use faultline_arenas::ledger::{Booked, Law, Payment, Settlement};
+use faultline_arenas::program::transfer::{MOST_ASKS, NEXT};
 use faultline_checker::Why;
 use faultline_kernel::Action;
-use faultline_protocols::commit::event::TIMES_OUT;
-use faultline_protocols::commit::series;
-use faultline_protocols::ledger::{Booked, Law, Payment, Settlement};
-use faultline_protocols::program::transfer::{MOST_ASKS, NEXT};
 
 use super::cost::OUTAGE;
 use super::outage::{LONGEST_DAYS, MOST_TIME_OUTS};

@@ -1,7 +1,7 @@
 //! Adds up the outcomes of the customers in one row of a rush hour.
 
+use faultline_arenas::ledger::Cents;
 use faultline_kernel::{Span, sorted};
-use faultline_protocols::ledger::Cents;
 
 use super::{Dot, DotKind};
 

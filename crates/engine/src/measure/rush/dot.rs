@@ -1,7 +1,7 @@
 //! The outcome of one customer's run, which the page shows as a dot.
 
+use faultline_arenas::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
 use faultline_kernel::Span;
-use faultline_protocols::ledger::{Booked, Books, Law, Payment, PaymentId, Settlement};
 use serde::{Deserialize, Serialize};
 
 use super::row::Request;

@@ -13,10 +13,10 @@ mod fault;
 mod options;
 mod row;
 
+use faultline_arenas::Role;
+use faultline_arenas::playground::Playground;
+use faultline_arenas::settings::Value;
 use faultline_kernel::{NodeId, Seed, Span};
-use faultline_protocols::Role;
-use faultline_protocols::playground::Playground;
-use faultline_protocols::settings::Value;
 
 use crate::catalog::{self, Entry, Setup};
 use crate::script::{Change, changed};

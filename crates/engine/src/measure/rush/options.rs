@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_arenas::settings::SettingError;
 use faultline_kernel::Span;
-use faultline_protocols::settings::SettingError;
 
 use super::{Fault, FaultEffect, MOST_FAULTS, RushHour};
 use crate::catalog::{self, Setup};

@@ -1,8 +1,8 @@
 //! Plays the customers of one row.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::simulation::Simulation;
 use faultline_kernel::{Action, NodeId, Rng, Seed, Span, Step};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::simulation::Simulation;
 
 use super::dot::Answers;
 use super::{Dot, Draw, Fault, FaultEffect, RushDial, RushHour, draw};

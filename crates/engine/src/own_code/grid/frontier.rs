@@ -5,8 +5,8 @@
 
 use std::collections::VecDeque;
 
+use faultline_arenas::actor::World;
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::actor::World;
 
 /// An action that fires a timer, with the timer's node and name.
 pub(super) type TimerMove = (Action, NodeId, String);

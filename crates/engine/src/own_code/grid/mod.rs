@@ -8,11 +8,11 @@ mod search;
 #[cfg(test)]
 mod tests;
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::Switch;
+use faultline_arenas::wallet::coverage::{Coverage, Warning};
+use faultline_arenas::wallet::{self, Contention, ISOLATION, ROW_COUNT, Refusal, ids};
 use faultline_kernel::{Action, Span};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::settings::Switch;
-use faultline_protocols::wallet::coverage::{Coverage, Warning};
-use faultline_protocols::wallet::{self, Contention, ISOLATION, ROW_COUNT, Refusal, ids};
 
 use crate::catalog::Setup;
 use crate::run::instruction::{Instruction, Rule, Trigger, Until};

@@ -3,9 +3,9 @@
 use std::collections::VecDeque;
 use std::ops::Range;
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::wallet;
 use faultline_kernel::{Action, Span};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::wallet;
 
 use crate::catalog::Setup;
 use crate::run::turns::{choose, picks};

@@ -1,7 +1,7 @@
 //! The reasons why SQL is refused, by all engines or by the chosen one.
 
+use faultline_arenas::wallet::{self, ENGINE, Refusal};
 use faultline_kernel::text::Lang;
-use faultline_protocols::wallet::{self, ENGINE, Refusal};
 
 use crate::catalog::Setup;
 

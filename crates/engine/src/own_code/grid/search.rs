@@ -6,15 +6,15 @@
 
 use std::collections::HashSet;
 
+use faultline_arenas::actor::{World, score};
+use faultline_arenas::event::Happening;
+use faultline_arenas::ledger::{Law, Settlement};
+use faultline_arenas::wallet::coverage::{Coverage, uncommitted};
+use faultline_arenas::wallet::ids::{self, UnobservedIds};
+use faultline_arenas::wallet::unnoticed::{Unnoticed, went_quietly};
+use faultline_arenas::wallet::{self, event};
+use faultline_arenas::wording::{Timed, is_choice};
 use faultline_kernel::{Action, Fingerprint, NodeId, Rng, Step};
-use faultline_protocols::actor::{World, score};
-use faultline_protocols::event::Happening;
-use faultline_protocols::ledger::{Law, Settlement};
-use faultline_protocols::wallet::coverage::{Coverage, uncommitted};
-use faultline_protocols::wallet::ids::{self, UnobservedIds};
-use faultline_protocols::wallet::unnoticed::{Unnoticed, went_quietly};
-use faultline_protocols::wallet::{self, event};
-use faultline_protocols::wording::{Timed, is_choice};
 
 use super::frontier::{Frontier, RunId, TimerMove};
 use super::{Gap, Limit, Limits, SerialBreach, Verdict, all_at_once, with_serial_check};

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use faultline_protocols::wallet::unnoticed::Unnoticed;
+use faultline_arenas::wallet::unnoticed::Unnoticed;
 use faultline_tiers::{by_tier, sweep};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;

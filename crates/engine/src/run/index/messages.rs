@@ -1,7 +1,7 @@
 //! The messages of a run: who sent each, and when it arrived or was lost.
 
+use faultline_arenas::simulation::StepRecord;
 use faultline_kernel::{Action, Fate, InFlight, NodeId};
-use faultline_protocols::simulation::StepRecord;
 
 use super::under_way::{Traffic, UnderWay};
 use super::{Index, between};

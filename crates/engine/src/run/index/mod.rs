@@ -9,10 +9,10 @@ mod under_way;
 
 use std::rc::Rc;
 
+use faultline_arenas::ledger::{Claim, Law, Score};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::{Event, Health};
 use faultline_kernel::{NodeId, Refusal, Span};
-use faultline_protocols::ledger::{Claim, Law, Score};
-use faultline_protocols::remark::Remark;
-use faultline_protocols::simulation::{Event, Health};
 
 use super::instruction::Instruction;
 use super::news::News;

@@ -1,7 +1,7 @@
 //! Summarises the books by node and payment, as the timeline draws them.
 
+use faultline_arenas::ledger::{Booked, Books, PaymentId};
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::{Booked, Books, PaymentId};
 
 /// A summary of one node's bookings for one payment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use std::cell::LazyCell;
 
+use faultline_arenas::ledger::Score;
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::{Health, Simulation, StepRecord};
 use faultline_kernel::{NodeId, Refusal};
-use faultline_protocols::ledger::Score;
-use faultline_protocols::remark::Remark;
-use faultline_protocols::simulation::{Health, Simulation, StepRecord};
 
 use super::postings::{loses_payment, postings};
 use super::scorecard::{Breach, Scorecard};

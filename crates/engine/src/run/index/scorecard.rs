@@ -3,10 +3,10 @@
 //! A score lists every payment, so computing it after every step would take quadratic time. Most steps of a long run
 //! are heartbeats, which change only timers and the network. The score is kept across those.
 
+use faultline_arenas::actor::{System, score_with_basis};
+use faultline_arenas::ledger::{Law, Score};
+use faultline_arenas::simulation::Simulation;
 use faultline_kernel::{Countdown, NodeOf};
-use faultline_protocols::actor::{System, score_with_basis};
-use faultline_protocols::ledger::{Law, Score};
-use faultline_protocols::simulation::Simulation;
 
 /// A law's judgement of a score, before it is known whether the run is over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,9 +5,9 @@ mod message;
 use std::fmt;
 use std::ops::Range;
 
+use faultline_arenas::settings::{LogsError, SettingError};
 use faultline_kernel::text::Lang;
 use faultline_kernel::time::SpanError;
-use faultline_protocols::settings::{LogsError, SettingError};
 
 use crate::own_names::NameError;
 

@@ -8,9 +8,9 @@ mod read;
 #[cfg(test)]
 mod tests;
 
+use faultline_arenas::ledger::Law;
 use faultline_kernel::Span;
 use faultline_kernel::text::Said;
-use faultline_protocols::ledger::Law;
 
 use super::cure::changed;
 use super::{Change, Cure, Script, ScriptErrors};

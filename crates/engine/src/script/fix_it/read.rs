@@ -1,6 +1,6 @@
 //! Reads the lines of Fix it. The fixes come first, as the attack may name their settings and nodes.
 
-use faultline_protocols::ledger::Law;
+use faultline_arenas::ledger::Law;
 
 use super::{AllowedFaults, Attack, Expected, Fix, FixIt, Goal, Remains, fault_names, flaw};
 use crate::catalog::Setup;

@@ -1,12 +1,12 @@
 //! Tests that everything a protocol, a script or a link can show has text in both languages.
 
+use faultline_arenas::ARENAS;
+use faultline_arenas::ledger::{Cents, Law, Verdict};
+use faultline_arenas::lock::workload::{WATCHDOG, WORK};
+use faultline_arenas::settings::SettingError;
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::time::SpanError;
 use faultline_kernel::{Fingerprint, NodeId, Refusal, Span};
-use faultline_protocols::ARENAS;
-use faultline_protocols::ledger::{Cents, Law, Verdict};
-use faultline_protocols::lock::workload::{WATCHDOG, WORK};
-use faultline_protocols::settings::SettingError;
-use faultline_protocols::wording::Phrase;
 use faultline_tiers::sweep;
 
 use super::tests::{both, is_chinese, names, through_every_fault};

@@ -1,8 +1,8 @@
 //! Events as clauses: `worker-a charges order 42`.
 
+use faultline_arenas::simulation::Event;
 use faultline_kernel::NodeId;
 use faultline_kernel::text::push_value;
-use faultline_protocols::simulation::Event;
 
 use super::fragments::{name, sentence, subject};
 use crate::words::Lang;

@@ -1,8 +1,8 @@
 //! Faults as clauses: crashes, pauses, cut links, lost messages, clocks.
 
+use faultline_arenas::simulation::StepRecord;
 use faultline_kernel::text::fill;
 use faultline_kernel::{Action, Jump, Rate};
-use faultline_protocols::simulation::StepRecord;
 
 use super::fragments::{factor, name, quoted, span};
 use crate::words::{Lang, Text, say};

@@ -1,9 +1,9 @@
 //! Instructions as phrases: what a person or a script wants done.
 
+use faultline_arenas::gateway::asks_again;
+use faultline_arenas::wording::{Phrase, next_statement};
 use faultline_kernel::text::fill;
 use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Span};
-use faultline_protocols::gateway::asks_again;
-use faultline_protocols::wording::{Phrase, next_statement};
 
 use super::fragments::{factor, list, name, ordinal, quoted, span};
 use super::labels::phrase;

@@ -1,8 +1,8 @@
 //! Renders the phrases that protocols define, in a given language.
 
+use faultline_arenas::wording::{Phrase, TimerWords};
 use faultline_kernel::Span;
 use faultline_kernel::text::fill;
-use faultline_protocols::wording::{Phrase, TimerWords};
 
 use super::fragments::{quoted, span, subject};
 use crate::words::{Lang, Text, say};

@@ -1,4 +1,4 @@
-use faultline_protocols::ledger::Verdict;
+use faultline_arenas::ledger::Verdict;
 
 use crate::words::{Lang, Text};
 

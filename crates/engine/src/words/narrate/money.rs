@@ -1,15 +1,15 @@
 //! The ledger in words.
 
-use faultline_kernel::text::{fill, labelled};
-use faultline_kernel::{NodeId, Span};
-use faultline_protocols::agree::event::SEES;
-use faultline_protocols::card::Machine;
-use faultline_protocols::ledger::{
+use faultline_arenas::agree::event::SEES;
+use faultline_arenas::card::Machine;
+use faultline_arenas::ledger::{
     Booked, Books, Cents, Claimed, Law, Payment, PaymentId, Settlement,
 };
-use faultline_protocols::lock::event::SUBMITS;
-use faultline_protocols::simulation::{Health, Simulation, call_name};
-use faultline_protocols::{Outcome, commit};
+use faultline_arenas::lock::event::SUBMITS;
+use faultline_arenas::simulation::{Health, Simulation, call_name};
+use faultline_arenas::{Outcome, commit};
+use faultline_kernel::text::{fill, labelled};
+use faultline_kernel::{NodeId, Span};
 
 use super::caption::damage::absent;
 use super::fragments::span;

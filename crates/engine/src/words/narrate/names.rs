@@ -2,9 +2,9 @@
 //!
 //! A node has one name on a screen, so every view gets it from [`node_name`], or from a function that calls it.
 
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::NodeId;
-use faultline_protocols::simulation::Simulation;
-use faultline_protocols::wording::Phrase;
 
 use crate::own_names::{Renaming, our_name};
 use crate::words::Lang;

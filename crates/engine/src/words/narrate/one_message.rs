@@ -1,9 +1,9 @@
 //! Sentences about one message: what its sender does, and what happens if it is lost.
 
+use faultline_arenas::ledger::Claimed;
+use faultline_arenas::simulation::Sent;
 use faultline_kernel::Span;
 use faultline_kernel::text::labelled;
-use faultline_protocols::ledger::Claimed;
-use faultline_protocols::simulation::Sent;
 
 use super::events::event_clause;
 use super::fragments::{list, name, quoted, sentence, span, subject};

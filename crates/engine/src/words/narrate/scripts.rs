@@ -1,7 +1,7 @@
 //! What is wrong with a script, its run or a link, and what to do about it.
 
+use faultline_arenas::settings::LogsError;
 use faultline_kernel::text::fill;
-use faultline_protocols::settings::LogsError;
 
 use super::laws::verdict_word;
 use super::money::times;

@@ -1,8 +1,8 @@
 //! All that one machine has seen: its inputs, and what it sent in answer. Nothing here tells of another machine's fate.
 
+use faultline_arenas::simulation::StepRecord;
 use faultline_kernel::text::fill;
 use faultline_kernel::{Action, Fate, NodeId, Rate, Span};
-use faultline_protocols::simulation::StepRecord;
 
 use super::fragments::{list, sentence, span};
 use super::labels::phrase;

@@ -1,7 +1,7 @@
 //! Settings and their values.
 
+use faultline_arenas::settings::{Setting, SettingError, Value};
 use faultline_kernel::text::labelled;
-use faultline_protocols::settings::{Setting, SettingError, Value};
 
 use super::fragments::{list, quoted, span};
 use crate::words::{Lang, say};

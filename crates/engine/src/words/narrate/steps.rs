@@ -1,11 +1,11 @@
 //! A step as one or two sentences: its cause, what happened, what was sent.
 
+use faultline_arenas::lock::event::{ASKS, DELETES};
+use faultline_arenas::simulation::{Arrival, Sent, Simulation, StepRecord};
+use faultline_arenas::wallet;
+use faultline_arenas::wording::{MessageWords, Subject};
 use faultline_kernel::text::{fill, labelled};
 use faultline_kernel::{Action, Fate, TimerChange};
-use faultline_protocols::lock::event::{ASKS, DELETES};
-use faultline_protocols::simulation::{Arrival, Sent, Simulation, StepRecord};
-use faultline_protocols::wallet;
-use faultline_protocols::wording::{MessageWords, Subject};
 
 use super::events::event_clause;
 use super::faults::{fault_clause, lost};

@@ -1,12 +1,12 @@
 //! Tests that every setting, law, verb, refusal and protocol has text in every language, with no English in the
 //! Chinese.
 
+use faultline_arenas::ledger::{Booked, Booking, Cents, Settlement, Verdict};
+use faultline_arenas::settings::{Knobs, SettingError};
+use faultline_arenas::simulation::Event;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded};
+use faultline_arenas::{ARENAS, lock};
 use faultline_kernel::{Action, InFlight, Jump, NodeId, Rate, Refusal, Span};
-use faultline_protocols::ledger::{Booked, Booking, Cents, Settlement, Verdict};
-use faultline_protocols::settings::{Knobs, SettingError};
-use faultline_protocols::simulation::Event;
-use faultline_protocols::wording::{MessageWords, Phrase, Worded};
-use faultline_protocols::{ARENAS, lock};
 use faultline_tiers::sweep;
 
 use super::*;

@@ -3,8 +3,8 @@
 mod notes;
 mod rows;
 
+use faultline_arenas::ledger::Law;
 use faultline_kernel::NodeId;
-use faultline_protocols::ledger::Law;
 
 use super::explore::{counted, faults, kind, quoted, reason, sep, with_commas};
 use super::narrate::{span, spoken_names};

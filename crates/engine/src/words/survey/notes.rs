@@ -1,8 +1,8 @@
 //! The notes below a survey's table, a sentence or two each: the workload, the bounds, and what was left out.
 
+use faultline_arenas::settings::{Setting, Value};
 use faultline_checker::Why;
 use faultline_kernel::text::fill;
-use faultline_protocols::settings::{Setting, Value};
 
 use super::{counted_runs, is_known};
 use crate::catalog::Setup;

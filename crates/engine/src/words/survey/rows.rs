@@ -1,9 +1,9 @@
 //! The table of a survey: one row for each law, with its worst standing in any search.
 
+use faultline_arenas::Role;
+use faultline_arenas::ledger::Law;
 use faultline_kernel::NodeId;
 use faultline_kernel::text::fill;
-use faultline_protocols::Role;
-use faultline_protocols::ledger::Law;
 
 use super::{sep, under, with, with_faults};
 use crate::explore::{Answer, Finding, Outcome, Purpose, SearchPlan};

@@ -1,12 +1,12 @@
 //! The fixes below a map in words: their names, and what the map's fault does under them.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::wallet;
 use faultline_engine::explain::weak_spots::{
     Baseline, MOST_MAPPED, SpotFault, SpotOutcome, SpotPlan,
 };
 use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, narrate, say};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::wallet;
 
 use super::{differences, width};
 use crate::fix::SEARCHING;

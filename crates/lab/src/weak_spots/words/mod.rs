@@ -2,6 +2,7 @@
 
 pub(super) mod fixes;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::explain::weak_spots::{
@@ -12,7 +13,6 @@ use faultline_engine::words::narrate::{self, span};
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, say};
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::ledger::Law;
 
 use super::{SpotMap, SpotMark, SpotWindow};
 

@@ -1,9 +1,9 @@
 //! SQL as its own listing: the lines that run, and the values that stop being true.
 
+use faultline_arenas::program::Program;
 use faultline_engine::run::turns;
 use faultline_engine::{Script, Timeline};
 use faultline_kernel::NodeId;
-use faultline_protocols::program::Program;
 
 use crate::listings::Tracker;
 

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::{env, fs};
 
+use faultline_arenas::simulation::Health;
 use faultline_engine::catalog::{self, Entry, Setup};
 use faultline_engine::{Script, Timeline};
 use faultline_kernel::text::Lang;
-use faultline_protocols::simulation::Health;
 use faultline_tiers::is_thorough;
 
 use super::{FILES, runs};

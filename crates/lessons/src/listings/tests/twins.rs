@@ -1,13 +1,13 @@
 //! A twin behaves as its protocol does.
 
+use faultline_arenas::gateway::MOST_ASKS;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock::workload::{ASK_AGAIN, LEASE};
+use faultline_arenas::wallet;
 use faultline_engine::catalog::{self, Setup};
 use faultline_engine::explore::{Bounds, Outcome, Question, Team, at_the_start, explore};
 use faultline_engine::own_code::program::fails_undisturbed;
 use faultline_kernel::text::Lang;
-use faultline_protocols::gateway::MOST_ASKS;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::lock::workload::{ASK_AGAIN, LEASE};
-use faultline_protocols::wallet;
 use faultline_tiers::sweep;
 
 use super::{FILES, runs};

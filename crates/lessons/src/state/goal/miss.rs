@@ -1,10 +1,10 @@
 //! How a failed attempt differs from the run without a fault, and from a winning run.
 
+use faultline_arenas::card::Machine;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{MessageLine, News, Timeline};
 use faultline_kernel::{Action, InFlight};
-use faultline_protocols::card::Machine;
 
 use super::FaultGoal;
 use crate::state::own_try::{Effects, NO_CHANGE};

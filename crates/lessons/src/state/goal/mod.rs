@@ -8,12 +8,12 @@ mod tests;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+use faultline_arenas::ledger::Claimed;
 use faultline_engine::explain::weak_spots::{Baseline, MOST_MAPPED, OpenFault, Spot};
 use faultline_engine::script::Variation;
 use faultline_engine::words::Text;
 use faultline_engine::{RunFault, Timeline, Until};
 use faultline_kernel::Action;
-use faultline_protocols::ledger::Claimed;
 
 use super::own_try::has_damage_of;
 use crate::rehearsal::Rehearsal;

@@ -1,12 +1,12 @@
 //! Reasons that credit a setting: without the setting, the same faults do harm.
 
+use faultline_arenas::settings::Setting;
+use faultline_arenas::simulation::Event;
 use faultline_engine::explain::cures;
 use faultline_engine::replay::{self, interference};
 use faultline_engine::run::news::is_refusal;
 use faultline_engine::words::{narrate, say};
 use faultline_engine::{RunFault, Timeline};
-use faultline_protocols::settings::Setting;
-use faultline_protocols::simulation::Event;
 
 use super::{HarmlessInquiry, HarmlessReason, MOST_REPLAYED};
 

@@ -10,12 +10,12 @@ mod tests;
 mod timing;
 mod wording;
 
+use faultline_arenas::settings::Setting;
 use faultline_engine::explain::cures::{self, Harm};
 use faultline_engine::explain::weak_spots::SpotOutcome;
 use faultline_engine::words::Lang;
 use faultline_engine::{News, RunFault, Timeline};
 use faultline_lessons::mistakes::weaknesses::{harm_prevented, safeguards_off};
-use faultline_protocols::settings::Setting;
 
 use super::Explanation;
 use super::facts::RunFacts;

@@ -1,13 +1,13 @@
 //! Reasons that credit the machines' recovery: the fault does harm if that recovery is prevented.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::event::{ABORTS, COMMITS};
+use faultline_arenas::simulation::Health;
 use faultline_engine::explain::weak_spots::{Baseline, Reduction, Spot, SpotFault, SpotTarget};
 use faultline_engine::replay::interference::{Interference, Source};
 use faultline_engine::words::{narrate, say};
 use faultline_engine::{Instruction, News, RunFault, Timeline};
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::card::Machine;
-use faultline_protocols::commit::event::{ABORTS, COMMITS};
-use faultline_protocols::simulation::Health;
 
 use super::{HarmlessInquiry, HarmlessReason, MOST_REPLAYED, end_of};
 use crate::key_moments::{KeyKind, KeyMoment};

@@ -2,11 +2,11 @@
 
 use std::cmp::Ordering;
 
+use faultline_arenas::ledger::Claimed;
 use faultline_engine::explain::weak_spots::{Baseline, Spot, SpotTarget};
 use faultline_engine::words::{narrate, say};
 use faultline_engine::{RunFault, Timeline};
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::ledger::Claimed;
 
 use super::guards::with_mistakes;
 use super::wording::deed;

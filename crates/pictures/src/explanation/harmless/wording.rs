@@ -1,10 +1,10 @@
 //! Describes a harmless run, and chooses the steps of its figure.
 
+use faultline_arenas::settings::Setting;
 use faultline_engine::explain::weak_spots::SpotOutcome;
 use faultline_engine::words::{Lang, Text, narrate, say};
 use faultline_engine::{News, Timeline};
 use faultline_kernel::{NodeId, sorted};
-use faultline_protocols::settings::Setting;
 
 use super::HarmlessInquiry;
 use crate::explanation::Explanation;

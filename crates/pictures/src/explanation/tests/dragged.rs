@@ -1,11 +1,11 @@
 //! Seeded runs as a visitor of the Playground makes them: some mistakes on, and one or two faults from the tray.
 
+use faultline_arenas::settings::Setting;
 use faultline_engine::catalog::{self, Entry, Setup};
 use faultline_engine::run::partition::Partition;
 use faultline_engine::words::Lang;
 use faultline_engine::{Instruction, Script, Timeline};
 use faultline_kernel::{Action, NodeId, Span};
-use faultline_protocols::settings::Setting;
 use faultline_tiers::{by_tier, sweep};
 use rand::RngExt;
 use rand::seq::IndexedRandom;

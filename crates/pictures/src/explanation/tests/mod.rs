@@ -124,12 +124,9 @@ fn a_transfer_that_one_bank_repeats_is_not_done_twice() {
     let run = played(
         "run commit/debit-credit\nat 0s submit transfer 7\nplay 4 steps\ndrop transfers -> bank-south\nplay until quiet",
     );
-    let why = Explanation::of_law(
-        &run,
-        faultline_protocols::ledger::Law::A_TRANSFER_HAPPENS_ONCE,
-        Lang::En,
-    )
-    .unwrap();
+    let why =
+        Explanation::of_law(&run, faultline_arenas::ledger::Law::A_TRANSFER_HAPPENS_ONCE, Lang::En)
+            .unwrap();
     assert!(why.sentences.last().unwrap().text.ends_with("booked twice by a bank."));
     assert_eq!(run.world().books().drift().to_string(), "-100.00");
 }

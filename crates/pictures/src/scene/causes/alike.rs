@@ -1,7 +1,7 @@
 //! Lets servers that behave alike share a lane, and their parallel messages an arrow.
 
+use faultline_arenas::card::Machine;
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::card::Machine;
 
 use super::Causes;
 use crate::faults::ShownFault;

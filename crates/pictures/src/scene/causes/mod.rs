@@ -9,11 +9,11 @@ pub(super) mod viewpoint;
 
 use std::rc::Rc;
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::damage;
 use faultline_engine::Timeline;
 use faultline_engine::words::{Lang, narrate};
 use faultline_kernel::{NodeId, sorted};
-use faultline_protocols::card::Machine;
-use faultline_protocols::damage;
 
 use super::frame::Rows;
 use super::{Bar, BarKind, Frame, Plan, Scene, Sight, Viewport, lanes, order};

@@ -1,12 +1,12 @@
 //! The layout of runs with every kind of fault.
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::simulation::Health;
 use faultline_engine::catalog::{self, Setup};
 use faultline_engine::words::Lang;
 use faultline_engine::{Instruction, Script, Until};
 use faultline_kernel::{Action, Fate, InFlight, Rate, Span};
 use faultline_lessons::scripts;
-use faultline_protocols::ledger::Law;
-use faultline_protocols::simulation::Health;
 use faultline_tiers::sweep;
 
 use super::legibility;

@@ -1,11 +1,11 @@
 //! The cards show what each lesson is about.
 
+use faultline_arenas::card::{Item, LockState, Stamp};
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
 use faultline_engine::words::narrate::phrase;
 use faultline_kernel::NodeId;
 use faultline_lessons::scripts::{self, BUILT_IN};
-use faultline_protocols::card::{Item, LockState, Stamp};
 
 const A: NodeId = NodeId(1);
 const B: NodeId = NodeId(2);

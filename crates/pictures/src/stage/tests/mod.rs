@@ -299,7 +299,7 @@ fn cards_keep_their_places_and_every_message_is_in_sight() {
 fn correct_work_is_never_red() {
     let mut red = Vec::new();
     for entry in
-        sweep(faultline_protocols::ARENAS.iter().flat_map(|it| it.protocols).copied().flatten())
+        sweep(faultline_arenas::ARENAS.iter().flat_map(|it| it.protocols()))
     {
         let run = format!("run {}/{}\n", entry.arena.id, entry.id);
         let request = Script::parse(&run).unwrap().setup.open().commands().remove(0).text;

@@ -1,7 +1,7 @@
 //! The cards show what each lesson is about.
 
+use faultline_arenas::card::{Item, Stamp};
 use faultline_kernel::{NodeId, Span};
-use faultline_protocols::card::{Item, Stamp};
 
 use super::lock_cards::{assert_labels_fit, queue, story};
 

@@ -88,7 +88,7 @@ fn own_sql_has_beliefs_and_tables_but_no_wallet() {
 fn every_recipe_is_whole_and_nearly_at_full_size_on_a_phone() {
     // The Playground's stage, on a phone without the browser's bars.
     let room = (PHONE.0, 470.0);
-    for entry in sweep(faultline_protocols::wallet::ARENA.protocols.iter().copied().flatten()) {
+    for entry in sweep(faultline_arenas::wallet::ARENA.protocols()) {
         for lang in Lang::ALL {
             let mut show = race(entry.id, lang, room);
             assert!(PHONE.0 / show.layout.size.0 > 0.85, "{}: {:?}", entry.id, show.layout.size);

@@ -3,16 +3,16 @@
 //! Every server renews its lease again and again, and without one it shows no balance. So when a lease has expired, its
 //! server can be left out of the chain, whether it is dead, slow or only cut off.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::agree::event;
+use faultline_arenas::card::{Card, Machine, Slip, Stamp};
+use faultline_arenas::ledger::Score;
+use faultline_arenas::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, NodeId, Rule, Span, phrase, rule};
 
 use super::wire::{Renewal, names};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::agree::event;
-use crate::card::{Card, Machine, Slip, Stamp};
-use crate::ledger::Score;
-use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
-use crate::{Glance, Row};
 
 pub(crate) const LEASE: Span = Span::ms(700);
 

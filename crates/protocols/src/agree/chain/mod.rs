@@ -31,16 +31,16 @@ pub(crate) mod server;
 pub(crate) mod wire;
 mod words;
 
+use faultline_arenas::actor::Member;
+use faultline_arenas::agree::{ARENA, FIRST_REPLICA, NEAR, QUANTITIES, Workload, open_with};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Formation, Guarantee};
+use faultline_arenas::settings::{Knobs, Quantity, Range, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::{NodeId, Span};
 
-use super::{ARENA, FIRST_REPLICA, NEAR, QUANTITIES, Workload, open_with};
-use crate::actor::Member;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Formation, Guarantee};
-use crate::settings::{Knobs, Quantity, Range, Settings};
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role};
 use master::Master;
 use server::Server;
 
@@ -120,8 +120,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .dialect(&super::dialects::CHAIN)
     .formation(Formation::Chain),
 ];
-
-pub(crate) use words::NOTES;
 
 #[derive(Clone, Copy, Debug)]
 struct Options {

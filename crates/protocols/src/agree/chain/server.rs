@@ -1,19 +1,19 @@
 //! A server in the chain. Names are those of van Renesse & Schneider.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::agree::wire::{Answer, Request};
+use faultline_arenas::agree::words::{BALANCE, DEPOSIT, heartbeat};
+use faultline_arenas::agree::{AMOUNT, event, items};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::ledger::{Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, NodeId, Rule, Span, phrase, rule};
 
 use super::Options;
 use super::master::{Grant, LEASE, View};
 use super::wire::{Deposit, Packet, Renewal};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::agree::wire::{Answer, Request};
-use crate::agree::words::{BALANCE, DEPOSIT, heartbeat};
-use crate::agree::{AMOUNT, event, items};
-use crate::card::{Card, Item, Slip, Stamp};
-use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The interval at which a server renews its lease and resends unacknowledged deposits.
 const BEAT: Span = Span::ms(300);

@@ -1,14 +1,14 @@
 //! What the servers say to each other, and to the master.
 
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::agree::words::forward;
+use faultline_arenas::agree::{FIRST_REPLICA, items, letter};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, NodeId, phrase};
 
 use super::master::View;
-use crate::agree::wire::Request;
-use crate::agree::words::forward;
-use crate::agree::{FIRST_REPLICA, items, letter};
-use crate::ledger::PaymentId;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A deposit, and the client that gets its confirmation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

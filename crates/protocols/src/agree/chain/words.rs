@@ -1,8 +1,5 @@
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const PRIMARY_BACKUP: Text = Text::new(
     "The primary keeps the ledger, and a backup copies it. If the primary is silent, the backup takes over. \
@@ -151,5 +148,3 @@ pub(super) const TAIL_LEASE: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("agree/chain");

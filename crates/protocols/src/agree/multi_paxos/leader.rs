@@ -1,13 +1,13 @@
 //! The leader: section 3 of Lamport's paper.
 
+use faultline_arenas::agree::event;
+use faultline_arenas::agree::wire::Request;
 use faultline_kernel::{NodeId, Span, sorted};
 use litemap::LiteMap;
 
 use super::replica::{Context, Part, Replica, SILENCE, Timer, accept, answer};
 use super::state::{Ballot, Command, Proposal, Proposals, Slot};
 use super::wire::Packet;
-use crate::agree::event;
-use crate::agree::wire::Request;
 
 const HEARTBEAT: Span = Span::ms(100);
 

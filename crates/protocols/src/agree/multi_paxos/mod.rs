@@ -31,14 +31,14 @@ pub(crate) mod state;
 pub(crate) mod wire;
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::agree::{ARENA, NEAR, QUANTITIES, Workload, open};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
 use faultline_kernel::Span;
 
-use super::{ARENA, NEAR, QUANTITIES, Workload, open};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
 use replica::Replica;
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
@@ -67,5 +67,3 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 ])
 .by_majority()
 .dialect(&super::dialects::BALLOTS)];
-
-pub(crate) use words::NOTES;

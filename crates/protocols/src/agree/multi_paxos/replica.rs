@@ -1,19 +1,20 @@
 //! Acceptor and learner, and what a replica shows.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::agree::wire::{Answer, Request};
+use faultline_arenas::agree::words::{BALANCE, CANDIDATE, LEADER, heartbeat, leader_silent};
+use faultline_arenas::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
+use faultline_arenas::card::{Card, Cell, Item};
+use faultline_arenas::ledger::{Cents, Claim, Claimed, Score};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, rule, sorted};
 use litemap::LiteMap;
 
 use super::state::{Ballot, Command, Proposal, Proposals, Slot, Stored};
 use super::wire::Packet;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::agree::wire::{Answer, Request};
-use crate::agree::words::{BALANCE, CANDIDATE, LEADER, heartbeat, leader_silent};
-use crate::agree::{AMOUNT, FIRST_REPLICA, Workload, deposits, event, items};
-use crate::card::{Card, Cell, Item};
-use crate::ledger::{Cents, Claim, Claimed, Score};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
+use crate::agree::deposits;
 
 /// The shortest silence of the leader after which a replica starts phase 1. The longest is twice as long.
 pub(crate) const SILENCE: Span = Span::ms(300);

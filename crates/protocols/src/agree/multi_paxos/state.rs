@@ -2,16 +2,16 @@
 
 use std::fmt;
 
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::agree::words::DEPOSIT;
+use faultline_arenas::card::{Stamp, StateBar};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, phrase};
 use litemap::LiteMap;
 
 use crate::agree::deposits::Distinct;
-use crate::agree::wire::Request;
-use crate::agree::words::DEPOSIT;
-use crate::card::{Stamp, StateBar};
-use crate::ledger::PaymentId;
-use crate::wording::Phrase;
 
 /// A ballot number. Each belongs to one replica, and 0 means "no ballot yet".
 pub(crate) type Ballot = u32;

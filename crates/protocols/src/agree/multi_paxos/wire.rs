@@ -1,13 +1,13 @@
 //! What replicas say to each other. In vRA, the first four are p1a, p1b, p2a and p2b.
 
+use faultline_arenas::agree::items;
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::agree::words::forward;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, phrase};
 
 use super::state::{Ballot, Command, Proposal, Proposals, Slot};
-use crate::agree::items;
-use crate::agree::wire::Request;
-use crate::agree::words::forward;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Packet {

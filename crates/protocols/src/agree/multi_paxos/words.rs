@@ -1,10 +1,7 @@
 //! The texts that only Multi-Paxos uses. Those that it shares with Paxos and Raft are in `agree::words`.
 
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "A leader gives each deposit a numbered slot, and the replicas agree on every slot by Paxos.",
@@ -39,5 +36,3 @@ pub(super) const HOLES: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("agree/multi_paxos");

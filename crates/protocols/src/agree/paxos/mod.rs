@@ -23,16 +23,16 @@ pub(crate) mod replica;
 pub(crate) mod wire;
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::agree::{ARENA, FAR, QUANTITIES, Workload, open};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
 use faultline_kernel::Span;
 
-use super::{ARENA, FAR, QUANTITIES, Workload, open};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::Law;
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
 use replica::Replica;
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
@@ -67,5 +67,3 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     shows("promise in-memory", Law::REPLICAS_NEVER_DISAGREE).under(&[Fault::Crash, Fault::Cut]),
     shows("back-off off", Law::EVERY_DEPOSIT_IS_SETTLED).with(&["ask-again 100ms"]),
 ])];
-
-pub(crate) use words::NOTES;

@@ -1,18 +1,18 @@
 //! The rules of sections 2.2 to 2.4.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::agree::one_entry::Ledger;
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
+use faultline_arenas::card::{Backing, Card, Item, Slip, Stamp, StateBar};
+use faultline_arenas::ledger::{Booked, Booking, Cents, PaymentId, Score};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule, sorted};
 use litemap::LiteMap;
 
 use super::wire::{Number, Packet, Proposal};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::agree::one_entry::Ledger;
-use crate::agree::wire::Request;
-use crate::agree::{AMOUNT, FIRST_REPLICA, Workload, event, items};
-use crate::card::{Backing, Card, Item, Slip, Stamp, StateBar};
-use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The time that a proposer waits for a majority before it sends again. Also the shortest back-off.
 const TIMEOUT: Span = Span::ms(400);

@@ -2,12 +2,12 @@
 
 use std::fmt;
 
+use faultline_arenas::agree;
+use faultline_arenas::agree::words::DEPOSIT;
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, phrase};
-
-use crate::agree::words::DEPOSIT;
-use crate::ledger::PaymentId;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A proposal's number. No two proposers use the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -38,7 +38,7 @@ impl Dated for Packet {}
 
 impl fmt::Display for Number {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", self.round, super::super::letter(self.proposer.0 - 1))
+        write!(f, "{}{}", self.round, agree::letter(self.proposer.0 - 1))
     }
 }
 

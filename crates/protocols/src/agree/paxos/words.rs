@@ -1,8 +1,5 @@
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "The replicas agree on one deposit. A proposer asks a majority what was accepted before, and goes on with that.",
@@ -58,5 +55,3 @@ pub(super) const BACK_OFF: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("agree/paxos");

@@ -1,5 +1,8 @@
 //! Client interaction: section 8, and chapter 6 of the thesis.
 
+use faultline_arenas::agree::event;
+use faultline_arenas::agree::wire::{Answer, Request};
+use faultline_arenas::ledger::PaymentId;
 use faultline_kernel::{NodeId, sorted};
 
 use super::Reads;
@@ -7,9 +10,6 @@ use super::log::{Command, Entry, Index, Ledger};
 use super::server::{Context, Leading, Part, Server, Volatile};
 use super::transfer::hands_over;
 use super::wire::{Read, Rpc};
-use crate::agree::event;
-use crate::agree::wire::{Answer, Request};
-use crate::ledger::PaymentId;
 
 impl Server {
     /// Serves a client's request on the leader, or forwards it there. A server that knows no leader drops the request,

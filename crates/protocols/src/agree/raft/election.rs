@@ -1,5 +1,6 @@
 //! Leader election: section 5.2, the restriction of section 5.4.1, and pre-vote (thesis 9.6).
 
+use faultline_arenas::agree::{FIRST_REPLICA, event};
 use faultline_kernel::{NodeId, Span, sorted};
 use litemap::LiteMap;
 
@@ -7,7 +8,6 @@ use super::given::Denial;
 use super::log::{Command, Entry, Position, Term};
 use super::server::{Context, Leading, Part, Progress, Server, Timer, Volatile};
 use super::wire::Rpc;
-use crate::agree::{FIRST_REPLICA, event};
 
 /// The shortest election timeout. The longest is twice as long.
 pub(crate) const TIMEOUT: Span = Span::ms(300);

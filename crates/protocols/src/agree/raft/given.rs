@@ -1,11 +1,11 @@
-//! A start from [given logs](crate::settings::GivenLogs), as in an exam question. In such a run, each vote says why.
+//! A start from [given logs](faultline_arenas::settings::GivenLogs), as in an exam question. In such a run, each vote says why.
 
+use faultline_arenas::agree::event;
+use faultline_arenas::settings::GivenLogs;
 use faultline_kernel::NodeId;
 
 use super::log::{Command, Entry, Persistent, Position, Term};
 use super::server::{Context, Server};
-use crate::agree::event;
-use crate::settings::GivenLogs;
 
 /// Builds the disk with which a replica starts. Replicas count from 0.
 pub(super) fn disk(logs: &GivenLogs, replica: u8) -> Persistent {

@@ -4,6 +4,9 @@
 //! unreachable. So the leader first copies its log to it, and gives up if that takes too long. The thesis does this in
 //! several rounds. Here one is enough, since logs are short.
 
+use faultline_arenas::actor::Message;
+use faultline_arenas::agree::words::REPLICAS;
+use faultline_arenas::agree::{FIRST_REPLICA, event};
 use faultline_kernel::NodeId;
 
 use super::Settings;
@@ -13,9 +16,6 @@ use super::log::{Command, Entry, Index};
 use super::server::{Context, Leading, Part, Progress, Server, Timer, Volatile};
 use super::wire::Rpc;
 use super::words::JOINS;
-use crate::actor::Message;
-use crate::agree::words::REPLICAS;
-use crate::agree::{FIRST_REPLICA, event};
 
 /// A new server that receives the log, but does not yet count towards a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

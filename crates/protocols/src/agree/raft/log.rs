@@ -2,13 +2,13 @@
 
 use std::fmt;
 
+use faultline_arenas::agree::words::DEPOSIT;
+use faultline_arenas::agree::{items, letter};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::{Dated, NodeId, phrase};
 
 use crate::agree::deposits::Distinct;
-use crate::agree::words::DEPOSIT;
-use crate::agree::{items, letter};
-use crate::ledger::PaymentId;
-use crate::wording::Phrase;
 
 pub type Term = u32;
 

@@ -10,12 +10,12 @@
 //! of its own term before it changes the members. That takes a majority of the old members, who then refuse to vote for
 //! an older log.
 
+use faultline_arenas::agree::event;
 use faultline_kernel::{NodeId, Span};
 
 use super::clients::knows_commits;
 use super::log::{Command, Entry, Persistent};
 use super::server::{Context, Leading, Part, Server, Timer, Volatile};
-use crate::agree::event;
 
 /// The time without a reply after which a leader tries to remove a follower.
 const MAX_SILENCE: Span = Span::ms(500);

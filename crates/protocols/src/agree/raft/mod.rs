@@ -63,17 +63,17 @@ pub(crate) mod transfer;
 pub mod wire;
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::agree::{ARENA, NEAR, Workload, open_with};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, weakness};
 use faultline_kernel::{Action, Rng, Span, Step};
 
-use super::{ARENA, NEAR, Workload, open_with};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::Law;
-use crate::settings::{Knobs, Settings};
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, weakness};
 use membership::Membership;
 use server::Server;
 use snapshot::Snapshots;
@@ -177,8 +177,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         .under(&[Fault::Crash])
         .of(&["replica-a", "replica-b", "replica-c"]),
 ])];
-
-pub use words::NOTES;
 
 /// The settings of a run: which of Raft's rules the servers keep, and which extensions they use.
 #[derive(Clone, Copy, Debug)]

@@ -1,12 +1,12 @@
 //! Log replication (section 5.3), and the commit rule (section 5.4.2), which is in `advance_commit_index`.
 
+use faultline_arenas::agree::event;
 use faultline_kernel::{NodeId, Span};
 
 use super::joining::Learner;
 use super::log::{Command, Entry, Index, Persistent, Term};
 use super::server::{Context, Leading, Part, Progress, Server, Timer, Volatile};
 use super::wire::{AppendEntries, Read, Rpc};
-use crate::agree::event;
 
 const HEARTBEAT: Span = Span::ms(100);
 

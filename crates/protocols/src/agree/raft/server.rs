@@ -1,5 +1,15 @@
 //! What a server keeps in memory, and the rules for all servers in figure 2.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::agree::words::{
+    BALANCE, CANDIDATE, LEADER, election_timeout, follower_silent, heartbeat, leader_silent,
+};
+use faultline_arenas::agree::{AMOUNT, Workload, event, items};
+use faultline_arenas::card::{Card, Cell, Follower, Item};
+use faultline_arenas::ledger::{Cents, Claim, Claimed, Score};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
@@ -9,16 +19,7 @@ use super::joining::Learner;
 use super::log::{Command, Entry, Index, Ledger, Persistent, Term, replica};
 use super::wire::{Read, Rpc};
 use super::{Options, election, lease};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::agree::wire::Request;
-use crate::agree::words::{
-    BALANCE, CANDIDATE, LEADER, election_timeout, follower_silent, heartbeat, leader_silent,
-};
-use crate::agree::{AMOUNT, Workload, deposits, event, items};
-use crate::card::{Card, Cell, Follower, Item};
-use crate::ledger::{Cents, Claim, Claimed, Score};
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
+use crate::agree::deposits;
 
 #[derive(Clone, Debug)]
 pub struct Server {

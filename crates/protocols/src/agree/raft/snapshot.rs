@@ -4,12 +4,12 @@
 //! A real server has the ledger and the sessions in memory, and writes a snapshot of them. Here they are computed from
 //! the snapshot and the log. So a snapshot without sessions loses them when it is loaded, not when it is taken.
 
+use faultline_arenas::agree::event;
 use faultline_kernel::NodeId;
 
 use super::log::{Index, Snapshot, Term};
 use super::server::{Context, Server, Volatile};
 use super::wire::Rpc;
-use crate::agree::event;
 
 /// The number of committed entries between two snapshots. Real servers wait for thousands.
 const ENTRIES_PER_SNAPSHOT: Index = 2;

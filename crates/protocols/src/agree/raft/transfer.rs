@@ -1,6 +1,8 @@
 //! Leadership transfer: section 3.10 of the thesis. An administrator asks for another leader, for example before
 //! restarting the old one. The cluster then does not have to wait for an election timeout.
 
+use faultline_arenas::actor::Message;
+use faultline_arenas::agree::FIRST_REPLICA;
 use faultline_kernel::NodeId;
 
 use super::lease::is_running;
@@ -9,8 +11,6 @@ use super::server::{Context, Leading, Part, Server, Timer, Volatile};
 use super::wire::Rpc;
 use super::words::TRANSFERS;
 use super::{Settings, election};
-use crate::actor::Message;
-use crate::agree::FIRST_REPLICA;
 
 /// Returns the administrator's transfer requests. Each goes to its target, which forwards it to the leader.
 pub(super) fn commands(settings: &Settings) -> impl Iterator<Item = (NodeId, Message)> {

@@ -1,13 +1,13 @@
 //! What servers say to each other: the RPCs of figure 2, and those of the thesis.
 
+use faultline_arenas::agree::items;
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::agree::words::forward;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, NodeId, phrase};
 
 use super::log::{Entry, Index, Position, Snapshot, Term, replica};
-use crate::agree::items;
-use crate::agree::wire::Request;
-use crate::agree::words::forward;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Rpc {

@@ -1,8 +1,6 @@
+use faultline_arenas::agree;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
-use crate::{Notes, agree};
 
 pub(super) const GLOSS: Text = Text::new(
     "The replicas elect a leader. It puts all deposits into one order, and a deposit counts when a majority has it.",
@@ -319,5 +317,3 @@ pub(super) const JOINS: Quantity = Quantity {
     ),
     range: Range::Count { default: 0, least: 0, most: 1 },
 };
-
-pub const NOTES: Notes = notes!("agree/raft");

@@ -1,8 +1,7 @@
 //! What the server has on disk.
 
+use faultline_arenas::ledger::{Cents, PaymentId};
 use faultline_kernel::Dated;
-
-use crate::ledger::{Cents, PaymentId};
 
 /// A log sequence number: where a record stands in the log, from 1.
 pub(crate) type Lsn = usize;

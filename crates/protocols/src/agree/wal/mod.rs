@@ -30,14 +30,14 @@ pub(crate) mod disk;
 pub(crate) mod server;
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::agree::{ARENA, NEAR, QUANTITIES, open};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::settings::{Knobs, Quantity};
+use faultline_arenas::weakness::{SpotFault, weakness};
 use faultline_kernel::Span;
 
-use super::{ARENA, NEAR, QUANTITIES, open};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::settings::{Knobs, Quantity};
-use crate::weakness::{SpotFault, weakness};
 use server::Server;
 
 /// The workload without the number of replicas, since there is only one server.
@@ -75,5 +75,3 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     Machine::Database,
     "checkpoint without fsync",
 )])];
-
-pub(crate) use words::NOTES;

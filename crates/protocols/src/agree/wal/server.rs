@@ -1,17 +1,17 @@
 //! The server. Section numbers are those of the paper.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::agree::wire::{Answer, Request};
+use faultline_arenas::agree::words::{self, DEPOSIT};
+use faultline_arenas::agree::{AMOUNT, event, items};
+use faultline_arenas::card::{Card, Cell, Item, Machine, Slip, Stamp};
+use faultline_arenas::ledger::{Booked, Booking, Cents, PaymentId, Score};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
 
 use super::disk::{BALANCE, Lsn, Page, Record, STATEMENT, Stored};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::agree::wire::{Answer, Request};
-use crate::agree::words::{self, DEPOSIT};
-use crate::agree::{AMOUNT, event, items};
-use crate::card::{Card, Cell, Item, Machine, Slip, Stamp};
-use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The delay of a group commit: deposits that arrive within it share one forced write.
 const GROUP: Span = Span::ms(5);

@@ -1,8 +1,5 @@
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "One server keeps the ledger. It writes each deposit into a log first, and finds its place there after a crash.",
@@ -118,5 +115,3 @@ pub(super) const PAGES: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("agree/wal");

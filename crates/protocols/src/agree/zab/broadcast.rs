@@ -1,13 +1,13 @@
 //! Phase 3, broadcast: like a two-phase commit in which nobody can say no, and a quorum is enough.
 
+use faultline_arenas::agree::event;
+use faultline_arenas::agree::wire::Request;
 use faultline_kernel::{NodeId, Span, sorted};
 
 use super::election::TIMEOUT;
 use super::history::{Epoch, Transaction, Zxid};
 use super::server::{Context, Leading, Memory, Part, Phase, Said, Server, Timer};
 use super::wire::Packet;
-use crate::agree::event;
-use crate::agree::wire::Request;
 
 pub(crate) const HEARTBEAT: Span = Span::ms(100);
 

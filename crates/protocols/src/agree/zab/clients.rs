@@ -6,14 +6,14 @@
 //! Wait-free Coordination for Internet-scale Systems", 2010, section 4.4. With `reads: quorum` the read is that
 //! transaction. In ZooKeeper, a client gets the same by writing something before it reads.
 
+use faultline_arenas::agree::wire::{Answer, Request};
+use faultline_arenas::agree::{AMOUNT, event};
+use faultline_arenas::ledger::{Cents, PaymentId};
 use faultline_kernel::NodeId;
 
 use super::history::{History, Zxid};
 use super::server::{Context, Memory, Part, Phase, Reads, Server};
 use super::wire::Packet;
-use crate::agree::wire::{Answer, Request};
-use crate::agree::{AMOUNT, event};
-use crate::ledger::{Cents, PaymentId};
 
 impl Server {
     /// Serves a request, or forwards it to the leader. Outside the broadcast phase it is dropped, and the customer

@@ -1,12 +1,12 @@
 //! Phase 1, discovery: a new epoch, and the latest history of a quorum.
 
+use faultline_arenas::agree::event;
 use faultline_kernel::NodeId;
 
 use super::election::TIMEOUT;
 use super::history::{Epoch, Stored};
 use super::server::{Context, Leading, Memory, Part, Phase, Said, Server, Timer};
 use super::wire::Packet;
-use crate::agree::event;
 
 impl Server {
     /// Collects CEPOCH until a quorum has sent it (step l.1.1). A late follower is sent the NEWEPOCH and NEWLEADER that

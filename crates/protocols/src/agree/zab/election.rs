@@ -6,12 +6,12 @@
 
 use std::cmp::Reverse;
 
+use faultline_arenas::agree::FIRST_REPLICA;
 use faultline_kernel::{NodeId, Span, sorted};
 
 use super::history::{Epoch, Zxid};
 use super::server::{Context, Leading, Memory, Part, Phase, Said, Server, Timer};
 use super::wire::Packet;
-use crate::agree::FIRST_REPLICA;
 
 /// How long a follower waits for its leader, and a leader for a follower. ZooKeeper's `syncLimit`.
 pub(crate) const TIMEOUT: Span = Span::ms(300);

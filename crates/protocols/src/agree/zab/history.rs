@@ -2,10 +2,9 @@
 
 use std::fmt;
 
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::ledger::PaymentId;
 use faultline_kernel::{Dated, NodeId};
-
-use crate::agree::wire::Request;
-use crate::ledger::PaymentId;
 
 /// The number of a leader's period in office. An epoch has at most one leader.
 pub(crate) type Epoch = u32;

@@ -40,14 +40,14 @@ pub(crate) mod synchronisation;
 pub(crate) mod wire;
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::agree::{ARENA, NEAR, QUANTITIES, Workload, open};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
 use faultline_kernel::{Delivery, Link, Span};
 
-use super::{ARENA, NEAR, QUANTITIES, Workload, open};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
 use server::{Reads, Server};
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
@@ -89,5 +89,3 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .weaknesses(&[weakness(SpotFault::Pause(Span::s(1)), Machine::Replica, "stale read")])
 .by_majority()
 .dialect(&super::dialects::EPOCHS)];
-
-pub(crate) use words::NOTES;

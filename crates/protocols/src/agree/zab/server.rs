@@ -1,5 +1,16 @@
 //! What a server keeps in memory, and which rule handles which message.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::agree::words::{
+    BALANCE, CANDIDATE, DEPOSIT, LEADER, election_timeout, follower_silent, heartbeat,
+    leader_silent,
+};
+use faultline_arenas::agree::{AMOUNT, FIRST_REPLICA, Workload, items, letter};
+use faultline_arenas::card::{Card, Cell, Item};
+use faultline_arenas::ledger::{Booked, Booking, Cents, Claim, Claimed, Score};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, phrase, rule};
 use litemap::LiteMap;
@@ -7,17 +18,6 @@ use litemap::LiteMap;
 use super::clients::balance;
 use super::history::{Epoch, Stored, Transaction, Zxid};
 use super::wire::Packet;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::agree::wire::Request;
-use crate::agree::words::{
-    BALANCE, CANDIDATE, DEPOSIT, LEADER, election_timeout, follower_silent, heartbeat,
-    leader_silent,
-};
-use crate::agree::{AMOUNT, FIRST_REPLICA, Workload, items, letter};
-use crate::card::{Card, Cell, Item};
-use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, Score};
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The server that answers a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

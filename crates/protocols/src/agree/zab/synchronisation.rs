@@ -1,12 +1,12 @@
 //! Phase 2, synchronisation: a quorum takes over the initial history, before anything is added to it.
 
+use faultline_arenas::agree::event;
 use faultline_kernel::NodeId;
 
 use super::broadcast::HEARTBEAT;
 use super::history::{Epoch, History};
 use super::server::{Context, Leading, Memory, Part, Phase, Said, Server, Timer};
 use super::wire::Packet;
-use crate::agree::event;
 
 impl Server {
     /// Accepts the initial history, and proposes it to the followers with NEWLEADER (step l.2.1).

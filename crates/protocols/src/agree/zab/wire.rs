@@ -1,12 +1,12 @@
 //! What servers say to each other, in the paper's notation.
 
+use faultline_arenas::agree::items;
+use faultline_arenas::agree::wire::Request;
+use faultline_arenas::agree::words::forward;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::{Dated, NodeId, phrase};
 
 use super::history::{Epoch, History, Stored, Transaction, Zxid};
-use crate::agree::items;
-use crate::agree::wire::Request;
-use crate::agree::words::forward;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Packet {

@@ -1,8 +1,5 @@
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "The replicas follow a leader. Before it takes deposits, it makes sure that a majority has all earlier ones.",
@@ -72,6 +69,3 @@ pub(super) const READS: Switch = Switch {
         ),
     ],
 };
-
-/// The notes on Zab. Its timers have the same names as Raft's, and share their wording.
-pub(crate) const NOTES: Notes = notes!("agree/zab");

@@ -18,18 +18,20 @@
 
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::cache::memcached::{balance, cached};
+use faultline_arenas::cache::words::{DECIDE_ON, EXPTIME, ON_WRITE};
+use faultline_arenas::cache::{
+    ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open,
+};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::ledger::Cents;
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
 use faultline_kernel::Span;
 use faultline_kernel::services::memcached::{Content, Key, Reply, Request};
 
-use super::memcached::{balance, cached};
-use super::words::{DECIDE_ON, EXPTIME, ON_WRITE};
-use super::{ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::ledger::Cents;
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Notes};
 use words::{CACHE_ASIDE, DECISION, QUANTITIES};
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[
@@ -74,8 +76,6 @@ pub(crate) static ENTRIES: &[Entry] = &[
         open: |settings| open(settings, Aside::of(settings)),
     },
 ];
-
-pub(crate) const NOTES: Notes = Notes::NONE;
 
 #[derive(Clone, Copy, Debug)]
 struct Aside {

@@ -1,7 +1,6 @@
+use faultline_arenas::cache::words::{DELETE_AGAIN, WORKLOAD};
+use faultline_arenas::settings::Quantity;
 use faultline_kernel::text::Text;
-
-use crate::cache::words::{DELETE_AGAIN, WORKLOAD};
-use crate::settings::Quantity;
 
 pub(super) const DECISION: Text = Text::new(
     "An application server reads the balance from the cache, and decides whether a payment is covered. In the meantime \

@@ -21,19 +21,21 @@
 
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::cache::memcached::{balance, cached};
+use faultline_arenas::cache::words::EXPTIME;
+use faultline_arenas::cache::{
+    ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open,
+};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::{Cents, Law};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
 use faultline_kernel::Span;
 use faultline_kernel::services::memcached::{Flag, Key, Mark, Reply, Request};
 
-use super::memcached::{balance, cached};
-use super::words::EXPTIME;
-use super::{ARENA, Caching, Found, ON_RETRY, ORDER, PAYMENT_IS_RETRIED, WORKLOAD, open};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::{Cents, Law};
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
 use words::{LEASES, ON_EXPIRY, STAMPEDE, STAMPEDE_WORKLOAD};
 
 pub(crate) static ENTRIES: &[Entry] = &[
@@ -79,8 +81,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .dialect(&super::waste::STAMPEDE)
     .assuming(&[PAYMENT_IS_RETRIED]),
 ];
-
-pub(crate) use words::NOTES;
 
 /// The lifetime of a lease, in seconds like all of memcached's times. After it, another client can get a lease.
 const LEASE: i32 = 10;

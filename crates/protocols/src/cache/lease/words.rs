@@ -1,9 +1,6 @@
+use faultline_arenas::cache::WORKLOAD;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::cache::WORKLOAD;
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const LEASES: Text = Text::new(
     "Whoever finds nothing in the cache gets a lease to fill it. A payment deletes the balance and the lease, so that the \
@@ -50,5 +47,3 @@ pub(super) const ON_EXPIRY: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("cache/lease");

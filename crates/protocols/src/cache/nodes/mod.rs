@@ -22,20 +22,21 @@
 pub(crate) mod ketama;
 mod words;
 
+use faultline_arenas::cache::memcached::key;
+use faultline_arenas::cache::words::{CACHED, PLACE, THIRD_NODE};
+use faultline_arenas::cache::{
+    ARENA, CACHES, Caching, Found, PAYMENT_IS_RETRIED, cache_name, open,
+};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Formation, Guarantee};
+use faultline_arenas::ledger::Cents;
+use faultline_arenas::settings::{Choice, Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, HashRing, HashedKey, Row};
 use faultline_kernel::services::memcached::{Key, Reply, Request};
 use faultline_kernel::text::Text;
 
 use super::lease::Leases;
-use super::memcached::key;
-use super::words::{PLACE, THIRD_NODE};
-use super::{ARENA, CACHES, Caching, Found, PAYMENT_IS_RETRIED, cache_name, open};
-use crate::cache::words::CACHED;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Formation, Guarantee};
-use crate::ledger::Cents;
-use crate::settings::{Choice, Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, HashRing, HashedKey, Row};
 use ketama::Ring;
 use words::{DELETE_ON, QUANTITIES, SEVERAL};
 
@@ -60,8 +61,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .dialect(&super::waste::MOVED_KEYS)
 .assuming(&[PAYMENT_IS_RETRIED])
 .only_costly(&["place modulo"])];
-
-pub(crate) use words::NOTES;
 
 #[derive(Debug)]
 struct Nodes {

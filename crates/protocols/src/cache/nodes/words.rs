@@ -1,10 +1,7 @@
+use faultline_arenas::cache::WORKLOAD;
+use faultline_arenas::cache::words::ACCOUNTS;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::cache::WORKLOAD;
-use crate::cache::words::ACCOUNTS;
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const SEVERAL: Text = Text::new(
     "Two memcached share the balances, and a third one joins them. The application servers compute on which of them a \
@@ -46,5 +43,3 @@ pub(super) const DELETE_ON: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("cache/nodes");

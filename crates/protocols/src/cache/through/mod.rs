@@ -14,15 +14,15 @@
 mod server;
 mod words;
 
+use faultline_arenas::actor::Member;
+use faultline_arenas::cache::{ARENA, WORKLOAD, Workload, run};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::Span;
 
-use super::{ARENA, WORKLOAD, Workload, run};
-use crate::actor::Member;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role};
 use server::{Server, Write};
 use words::{THROUGH, WRITE};
 
@@ -48,10 +48,8 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     "write-behind without a log",
 )])];
 
-pub(crate) use words::NOTES;
-
 /// The workload without `exptime`, as nothing expires in this cache.
-const QUANTITIES: [crate::settings::Quantity; 4] = {
+const QUANTITIES: [faultline_arenas::settings::Quantity; 4] = {
     let [_, balance, payments, readers, ask_again] = WORKLOAD;
     [balance, payments, readers, ask_again]
 };

@@ -1,18 +1,17 @@
 //! The cache as a node in front of the database.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::cache::app::Job;
+use faultline_arenas::cache::wire::{Answer, For, Query};
+use faultline_arenas::cache::words::{CACHED, PAYMENT};
+use faultline_arenas::cache::{ALICE, PRICE, Workload, event};
+use faultline_arenas::card::{Card, Item, Machine, Slip, Stamp};
+use faultline_arenas::ledger::{Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
-
-use super::super::app::Job;
-use super::super::wire::{Answer, For, Query};
-use super::super::{ALICE, PRICE, Workload, event};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::cache::words::{CACHED, PAYMENT};
-use crate::card::{Card, Item, Machine, Slip, Stamp};
-use crate::ledger::{Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The delay between the latest accepted payment and the write-back, and between retries of the write-back.
 const DELAY: Span = Span::s(1);

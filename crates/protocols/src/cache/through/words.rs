@@ -1,8 +1,5 @@
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const THROUGH: Text = Text::new(
     "Application servers talk only to the cache, which reads and writes the database for them: at once, or later.",
@@ -40,5 +37,3 @@ pub(super) const WRITE: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("cache/through");

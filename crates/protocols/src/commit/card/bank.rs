@@ -2,19 +2,20 @@
 
 use std::hash::{Hash, Hasher};
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::commit::words::BOOKING;
+use faultline_arenas::commit::{AMOUNT, FIRST_BANK, Workload, event};
+use faultline_arenas::ledger::{Account, Booked, Booking, Cents, Score};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, NodeId, Rule, Span, phrase, rule};
 
 use super::{CardKey, Packet};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Slip, Stamp};
-use crate::commit::local::{BOOKING, KEYED, on_audit};
-use crate::commit::{AMOUNT, FIRST_BANK, Workload, event};
-use crate::ledger::{Account, Booked, Booking, Cents, Score};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
+use crate::commit::local::{KEYED, on_audit};
 
 /// How long the card network takes for a charge.
 const NETWORK_TIME: Span = Span::s(1);

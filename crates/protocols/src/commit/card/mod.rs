@@ -41,17 +41,17 @@ mod words;
 
 use std::fmt;
 
+use faultline_arenas::Entry;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::{ARENA, LAWS, Nodes, Workload};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::{Cents, Law, PaymentId};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::{Dated, phrase};
 
-use super::{ARENA, LAWS, Nodes, Workload};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::{Cents, Law, PaymentId};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Worded, says};
 use bank::Bank;
 use service::Service;
 
@@ -89,8 +89,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .workloads(&[
     shows("event before-commit", Law::MONEY_IS_CONSERVED).under(&[Fault::Drop, Fault::Crash])
 ])];
-
-pub(crate) use words::NOTES;
 
 /// An idempotency key, or the id of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,17 +1,17 @@
 //! The merchant's payment service: it charges the card, and publishes that the order is paid.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine, Slip, Stamp};
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::words::{OUTBOX, PUBLISHES, TO_PUBLISH};
+use faultline_arenas::commit::{FIRST_BANK, Workload, back_off, items, under_way};
+use faultline_arenas::ledger::{Cents, PaymentId, Score};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 
 use super::{CardKey, Packet};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine, Slip, Stamp};
-use crate::commit::wire::Request;
-use crate::commit::words::{OUTBOX, PUBLISHES, TO_PUBLISH};
-use crate::commit::{FIRST_BANK, Workload, back_off, items, under_way};
-use crate::ledger::{Cents, PaymentId, Score};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// How long the service waits for an answer before it first tries again.
 const ANSWER_TIMEOUT: Span = Span::s(2);

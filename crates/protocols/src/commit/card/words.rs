@@ -1,11 +1,8 @@
+use faultline_arenas::commit::WORKLOAD;
+use faultline_arenas::commit::words::AFTER_COMMIT;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::commit::WORKLOAD;
-use crate::commit::words::AFTER_COMMIT;
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "The service asks for the charge, always with the same key, until it has an answer. Then it publishes an \
@@ -137,5 +134,3 @@ pub(super) const KEY_LIFETIME: Quantity = Quantity {
     ),
     range: Range::Time { default: Span::ZERO, least: Span::ZERO, most: Span::s(2_592_000) },
 };
-
-pub(crate) const NOTES: Notes = notes!("commit/card");

@@ -1,17 +1,19 @@
 //! The broker: it holds half messages, checks back on them, and delivers messages until they are consumed.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::commit::event::message::{
+    CHECKS_BACK, DROPS_HALF, QUEUES, REFUSES_COMMIT, STORES_HALF,
+};
+use faultline_arenas::commit::{AMOUNT, Workload, back_off, event, under_way};
+use faultline_arenas::ledger::{PaymentId, Score, Settlement};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
-use super::event::{CHECKS_BACK, DROPS_HALF, QUEUES, REFUSES_COMMIT, STORES_HALF};
 use super::wire::{BrokerPacket, EndTransaction};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Slip, Stamp};
-use crate::commit::{AMOUNT, Workload, back_off, event, under_way};
-use crate::ledger::{PaymentId, Score, Settlement};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The age before which a half message is not checked: `transactionTimeOut`.
 const FIRST_CHECK: Span = Span::s(6);

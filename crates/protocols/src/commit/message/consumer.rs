@@ -1,18 +1,18 @@
 //! A payee's bank, which consumes the messages.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Stamp};
+use faultline_arenas::commit::Workload;
+use faultline_arenas::commit::event::message::DROPS_JOB;
+use faultline_arenas::ledger::{PaymentId, Score};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::{Glance, Never};
 use faultline_kernel::{NodeId, Rule, phrase, rule};
 
 use super::DATABASE;
-use super::event::DROPS_JOB;
 use super::wire::{BrokerPacket, TransferRow, TransferSql};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Stamp};
-use crate::commit::Workload;
 use crate::commit::local::{Key, Ledger, LocalBank, on_audit};
-use crate::ledger::{PaymentId, Score};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::{Glance, Never};
 
 #[derive(Clone, Debug)]
 pub(super) struct PayeeConsumer {

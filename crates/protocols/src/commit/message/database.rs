@@ -1,18 +1,18 @@
 //! The database of the payer's bank: her account, and the table `transfers`, whose key is the transfer's id.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::commit::event::message::{INSERTS_ROW, MARKS};
+use faultline_arenas::commit::{AMOUNT, Workload, event, under_way, words};
+use faultline_arenas::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
-use super::event::{INSERTS_ROW, MARKS};
 use super::wire::{TransferRow, TransferSql};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Slip, Stamp};
 use crate::commit::local::on_audit;
-use crate::commit::{AMOUNT, Workload, event, under_way, words};
-use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The idle time after which a transaction is rolled back, like `idle_in_transaction_session_timeout`.
 const IDLE_TIMEOUT: Span = Span::s(20);

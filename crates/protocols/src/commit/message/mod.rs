@@ -40,23 +40,22 @@
 mod broker;
 mod consumer;
 mod database;
-pub(super) mod event;
 mod producer;
 mod wire;
 mod words;
 
+use faultline_arenas::actor::Member;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::{ARENA, CUSTOMERS, FIRST_BANK, LAWS, Nodes, Workload};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::{Account, Law};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::{Delivery, NodeId, Span};
 
 use super::local::LocalBank;
-use super::{ARENA, CUSTOMERS, FIRST_BANK, LAWS, Nodes, Workload};
-use crate::actor::Member;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::{Account, Law};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role};
 use broker::MessageBroker;
 use consumer::PayeeConsumer;
 use database::PayerDatabase;
@@ -126,5 +125,3 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         .under(&[Fault::Delay]),
 ])
 .assuming(&[words::SYNC_FLUSH])];
-
-pub(super) use words::NOTES;

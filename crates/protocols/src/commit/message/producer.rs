@@ -1,17 +1,17 @@
 //! The transfer service, which is the message's producer.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Machine, Slip, Stamp};
+use faultline_arenas::commit::event::message::SENDS_COMMIT;
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::{Workload, under_way};
+use faultline_arenas::ledger::{PaymentId, Score};
+use faultline_arenas::{Glance, Never};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, phrase, rule};
 
 use super::DATABASE;
-use super::event::SENDS_COMMIT;
 use super::wire::{BrokerPacket, EndTransaction, TransferRow, TransferSql};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Machine, Slip, Stamp};
-use crate::commit::wire::Request;
-use crate::commit::{Workload, under_way};
-use crate::ledger::{PaymentId, Score};
-use crate::{Glance, Never};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TransferProducer {

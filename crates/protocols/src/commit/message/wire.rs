@@ -1,9 +1,8 @@
 //! What the nodes say to the broker and to the database.
 
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::{Dated, phrase};
-
-use crate::ledger::PaymentId;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A message to or from the broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,13 +1,10 @@
 //! The settings of a transfer by message, and their words.
 
+use faultline_arenas::assumption::Assumption;
+use faultline_arenas::commit::WORKLOAD;
+use faultline_arenas::commit::words::AFTER_COMMIT;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::assumption::Assumption;
-use crate::commit::WORKLOAD;
-use crate::commit::words::AFTER_COMMIT;
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "The service debits alice in its database, and a message makes bank-south credit bob. The broker holds that message \
@@ -154,5 +151,3 @@ pub(super) const SYNC_FLUSH: Assumption = Assumption {
         "前提：flushDiskType=SYNC_FLUSH。默认的异步刷盘下，断电可能丢失 RocketMQ 已确认的消息。",
     ),
 };
-
-pub(in crate::commit) const NOTES: Notes = notes!("commit/message");

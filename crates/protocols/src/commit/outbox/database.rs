@@ -1,20 +1,20 @@
 //! The database of the payer's bank: her account, the outbox, and the relay that reads it.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::commit::words::{PUBLISHES, idle_transaction};
+use faultline_arenas::commit::{AMOUNT, FIRST_BANK, Workload, back_off, event, items};
+use faultline_arenas::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule, sorted};
 use litemap::LiteMap;
 
 use super::{EventNumber, Statement};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Slip, Stamp};
 use crate::commit::local::{Key, Request, on_audit};
-use crate::commit::words::{PUBLISHES, idle_transaction};
-use crate::commit::{AMOUNT, FIRST_BANK, Workload, back_off, event, items};
-use crate::ledger::{Account, Booked, Booking, Cents, PaymentId, Score};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The payer's bank.
 pub(super) const NODE: NodeId = NodeId(FIRST_BANK);

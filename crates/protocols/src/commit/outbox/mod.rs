@@ -29,20 +29,20 @@
 pub(crate) mod database;
 mod words;
 
+use faultline_arenas::actor::{Actor, Cx, Member, Message, Seen};
+use faultline_arenas::card::{Card, Machine};
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::{ARENA, CUSTOMERS, LAWS, Nodes, WORKLOAD, Workload};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::{Account, Law, PaymentId};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
+use faultline_arenas::{Entry, Never, Role};
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 
 use super::local::LocalBank;
-use super::wire::Request;
-use super::{ARENA, CUSTOMERS, LAWS, Nodes, WORKLOAD, Workload};
-use crate::actor::{Actor, Cx, Member, Message, Seen};
-use crate::card::{Card, Machine};
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::{Account, Law, PaymentId};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Worded, says};
-use crate::{Entry, Never, Role};
 use database::{Database, Relay};
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
@@ -79,8 +79,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .workloads(&[shows("relay by-position", Law::MONEY_IS_CONSERVED)
     .with(&["transfers 2"])
     .under(&[Fault::Pause])])];
-
-pub(crate) use words::NOTES;
 
 /// An event's number.
 type EventNumber = u8;

@@ -1,8 +1,5 @@
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "One local transaction debits alice and writes an event into a table, the outbox. A relay reads the table and \
@@ -50,5 +47,3 @@ pub(super) const RELAY: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("commit/outbox");

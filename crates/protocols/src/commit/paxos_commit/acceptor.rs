@@ -1,9 +1,8 @@
 //! An acceptor's durable state: the ballot that it has promised, and the values that it has accepted.
 
+use faultline_arenas::ledger::PaymentId;
 use faultline_kernel::{NodeId, Undated, sorted};
 use litemap::LiteMap;
-
-use crate::ledger::PaymentId;
 
 /// A ballot number. Ballot 0 is reserved for the banks' own proposals.
 pub(crate) type Ballot = u16;

@@ -1,5 +1,13 @@
 //! A coordinator. It is always an acceptor, and it is the leader of the ballots that belong to it.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Backing, Card, Item, Machine, Stamp, Tally};
+use faultline_arenas::commit::database::Decision;
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::words::{COLLECTS_VOTES, TAKES_OVER};
+use faultline_arenas::commit::{BANKS, FIRST_BANK, event, items};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, phrase, rule, sorted};
 use litemap::LiteMap;
@@ -7,14 +15,6 @@ use litemap::LiteMap;
 use super::Cluster;
 use super::acceptor::{Acceptor, Acceptors, Ballot, Value, Votes};
 use super::wire::{About, Packet};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Backing, Card, Item, Machine, Stamp, Tally};
-use crate::commit::database::Decision;
-use crate::commit::wire::Request;
-use crate::commit::words::{COLLECTS_VOTES, TAKES_OVER};
-use crate::commit::{BANKS, FIRST_BANK, event, items};
-use crate::ledger::PaymentId;
-use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Coordinator {

@@ -35,18 +35,20 @@ pub(crate) mod resource_manager;
 mod wire;
 mod words;
 
+use faultline_arenas::actor::Member;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::database::Transaction;
+use faultline_arenas::commit::{
+    self, ARENA, ISOLATED, Nodes, SERVICE, TRANSFER, WORKLOAD, Workload,
+};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::{Law, PaymentId};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::NodeId;
 
-use super::database::Transaction;
-use super::{ARENA, ISOLATED, Nodes, SERVICE, TRANSFER, WORKLOAD, Workload};
-use crate::actor::Member;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::{Law, PaymentId};
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role};
 use acceptor::Ballot;
 use coordinator::Coordinator;
 use resource_manager::ResourceManager;
@@ -89,13 +91,11 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         "各银行要么都提交，要么都不提交；多数协调者可用就能作出决定。",
     ),
 )
-.dialect(&super::dialect::VOTING)
+.dialect(&commit::dialect::VOTING)
 .weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Coordinator, "blocking")])
 .workloads(&[shows("acceptors 1", Law::EVERY_TRANSFER_IS_SETTLED)
     .under(&[Fault::Crash])
     .of(&["transfers"])])];
-
-pub(crate) use words::NOTES;
 
 const OTHERS: [&str; 4] = ["transfers-b", "transfers-c", "transfers-d", "transfers-e"];
 

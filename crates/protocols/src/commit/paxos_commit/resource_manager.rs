@@ -1,16 +1,18 @@
 //! A resource manager: a bank.
 
+use faultline_arenas::Glance;
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::Card;
+use faultline_arenas::commit::database::{
+    Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit,
+};
+use faultline_arenas::commit::{FIRST_BANK, event};
+use faultline_arenas::ledger::{Account, Cents, Score};
 use faultline_kernel::{NodeId, Rule, Span, rule, sorted};
 
 use super::acceptor::{Value, Votes};
 use super::wire::{About, Packet};
 use super::{Cluster, attempt};
-use crate::Glance;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::Card;
-use crate::commit::database::{Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit};
-use crate::commit::{FIRST_BANK, event};
-use crate::ledger::{Account, Cents, Score};
 
 #[derive(Clone, Debug)]
 pub(super) struct ResourceManager {

@@ -2,14 +2,14 @@
 
 use std::fmt;
 
+use faultline_arenas::commit::database::Decision;
+use faultline_arenas::commit::words::{ASK_FOR_VOTE, INQUIRE};
+use faultline_arenas::commit::{BANKS, FIRST_BANK};
+use faultline_arenas::ledger::{Cents, PaymentId};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::{Dated, phrase};
 
 use super::acceptor::{Ballot, Value, Votes};
-use crate::commit::database::Decision;
-use crate::commit::words::{ASK_FOR_VOTE, INQUIRE};
-use crate::commit::{BANKS, FIRST_BANK};
-use crate::ledger::{Cents, PaymentId};
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct About(pub(super) PaymentId, pub(super) Packet);

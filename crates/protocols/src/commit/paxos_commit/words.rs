@@ -1,8 +1,5 @@
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "Two-phase commit on several coordinators. If one dies, another finds out what was decided, and finishes.",
@@ -32,5 +29,3 @@ pub(super) const ACCEPTORS: Switch = Switch {
         choice("5", Text::new("five", "五个"), Text::new("Two may die.", "允许两个崩溃。")),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("commit/paxos_commit");

@@ -1,18 +1,18 @@
 //! A client: runs transactions, for the customer's transfer or for an audit.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine};
+use faultline_arenas::commit::audit::Begin;
+use faultline_arenas::commit::call::AUDIT;
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::{Workload, event, items};
+use faultline_arenas::ledger::{Cents, PaymentId, Score};
+use faultline_arenas::{Glance, Row, wording};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, phrase, rule, sorted};
 
 use super::wire::{Packet, PrewriteLock, Purpose, RowValue, TransactionKind};
 use super::{LOCK_TIMEOUT, TRANSACTION_TIMEOUT, Timestamp};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine};
-use crate::commit::audit::Begin;
-use crate::commit::call::AUDIT;
-use crate::commit::wire::Request;
-use crate::commit::{Workload, event, items};
-use crate::ledger::{Cents, PaymentId, Score};
-use crate::{Glance, Row, wording};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Client {

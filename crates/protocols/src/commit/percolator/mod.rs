@@ -48,16 +48,16 @@ mod words;
 
 use std::fmt;
 
+use faultline_arenas::actor::Member;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::{ALL_LAWS, ARENA, Nodes, TRANSFER, WORKLOAD, Workload};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::ledger::Law;
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::{Dated, Span};
 
-use super::{ALL_LAWS, ARENA, Nodes, TRANSFER, WORKLOAD, Workload};
-use crate::actor::Member;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::ledger::Law;
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role};
 use client::Client;
 use oracle::Oracle;
 use tablet::Tablet;
@@ -108,8 +108,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         "transfers 2",
     ]),
 ])];
-
-pub(crate) use words::NOTES;
 
 /// The time after which a waiting reader considers a lock abandoned.
 const LOCK_TIMEOUT: Span = Span::s(2);

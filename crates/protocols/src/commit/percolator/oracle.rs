@@ -1,13 +1,13 @@
 //! The timestamp oracle: every timestamp is larger than all before it, even after a crash.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item};
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, phrase, rule};
 
 use super::Timestamp;
 use super::wire::{Packet, Purpose};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item};
-use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Oracle;

@@ -1,19 +1,19 @@
 //! A tablet server: keeps the row of a bank's customer. Each rule is a transaction within this row.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine, Slip, Stamp};
+use faultline_arenas::commit::{AMOUNT, Workload, event};
+use faultline_arenas::event::Verb;
+use faultline_arenas::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::wording::Phrase;
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
 
 use super::Timestamp;
 use super::wire::{Packet, PrewriteLock, RowValue};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine, Slip, Stamp};
-use crate::commit::{AMOUNT, Workload, event};
-use crate::event::Verb;
-use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::wording::Phrase;
-use crate::{Glance, Never, Row};
 
 #[derive(Clone, Debug)]
 pub(super) struct Tablet {

@@ -2,12 +2,12 @@
 
 use std::fmt;
 
+use faultline_arenas::commit::{CUSTOMERS, FIRST_BANK};
+use faultline_arenas::ledger::{Cents, PaymentId};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::{Dated, NodeId, phrase};
 
 use super::Timestamp;
-use crate::commit::{CUSTOMERS, FIRST_BANK};
-use crate::ledger::{Cents, PaymentId};
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum TransactionKind {

@@ -1,9 +1,6 @@
+use faultline_arenas::commit::words::PAYERS;
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::commit::words::PAYERS;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "The service locks a row at every bank, then commits the first row, which decides for all. If \
@@ -93,5 +90,3 @@ pub(super) const READS: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("commit/percolator");

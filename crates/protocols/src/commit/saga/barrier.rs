@@ -3,18 +3,18 @@
 //! Source: DTM, `client/dtmcli/barrier.go`. In its own transaction, a compensation inserts a barrier row under the
 //! step's unique key. If that row is new, there is nothing to undo. A late step then finds the row, and does nothing.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Slip, Stamp};
+use faultline_arenas::commit::call::spending;
+use faultline_arenas::commit::event;
+use faultline_arenas::ledger::{Cents, Score};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rare, Rule, phrase, rule};
 
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Slip, Stamp};
-use crate::commit::call::spending;
-use crate::commit::event;
 use crate::commit::local::{Key, Ledger, LocalBank, Request, on_audit};
-use crate::ledger::{Cents, Score};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::{Glance, Never, Row};
 
 const BARRIER: Text = Text::new("barrier {}", "屏障 #{}");
 

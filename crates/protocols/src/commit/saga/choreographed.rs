@@ -3,23 +3,23 @@
 //! A bank stores an event in the same write as the step that the event reports: a *transactional outbox*. It keeps
 //! publishing the event until the subscriber acknowledges it.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Machine, Stamp};
+use faultline_arenas::commit::call::spending;
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::words::PUBLISHES;
+use faultline_arenas::commit::{AMOUNT, Workload, back_off, items};
+use faultline_arenas::ledger::{Booked, Booking, Cents, PaymentId, Score};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, says};
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
 use super::words::{IN_OUTBOX, SAGA, TO_PUBLISH};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Machine, Stamp};
-use crate::commit::call::spending;
 use crate::commit::local::{Key, Ledger, LocalBank, on_audit};
-use crate::commit::wire::Request;
-use crate::commit::words::PUBLISHES;
-use crate::commit::{AMOUNT, Workload, back_off, items};
-use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, says};
-use crate::{Glance, Never, Row};
 
 /// How long a bank's transaction takes to commit, before its event can be published.
 const COMMIT: Span = Span::ms(1);

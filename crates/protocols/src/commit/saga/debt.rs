@@ -3,15 +3,15 @@
 //! The saga finishes its other compensations first. Then it is *failed*: it owes the customer money, says so, and
 //! alerts the operator until they have repaired it.
 
+use faultline_arenas::card::{Item, Slip, Stamp};
+use faultline_arenas::commit::event::saga as event;
+use faultline_arenas::ledger::Cents;
 use faultline_kernel::text::Text;
 use faultline_kernel::{Span, phrase};
 
-use super::event;
 use super::operator::Escalation;
 use super::orchestrated::{Context, Saga, SagaState, Service, Timer};
-use crate::card::{Item, Slip, Stamp};
 use crate::commit::local::{Key, Request};
-use crate::ledger::Cents;
 
 /// The time between two alerts for a saga that is still failed.
 const ALERT_EVERY: Span = Span::s(10);

@@ -43,23 +43,22 @@
 mod barrier;
 pub(crate) mod choreographed;
 mod debt;
-pub(super) mod event;
 mod operator;
 pub(crate) mod orchestrated;
 mod words;
 
+use faultline_arenas::actor::Member;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::{self, ARENA, CUSTOMERS, LAWS, Nodes, WORKLOAD, Workload};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::{Account, Law};
+use faultline_arenas::settings::{Knobs, Quantity, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::{Delivery, NodeId, Span};
 
 use super::local::{Closure, LocalBank};
-use super::{ARENA, CUSTOMERS, LAWS, Nodes, WORKLOAD, Workload};
-use crate::actor::Member;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::{Account, Law};
-use crate::settings::{Knobs, Quantity, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role};
 use operator::Operator;
 
 const WITH_DEADLINE: [Quantity; WORKLOAD.len() + 1] = {
@@ -144,7 +143,7 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .weaknesses(&[weakness(SpotFault::Crash(Span::s(1)), Machine::Coordinator, "no saga log")])
     .workloads(&[
         shows("order credit-first", Law::NO_ACCOUNT_IS_OVERDRAWN).with(&["bob spends", "funds 50"]),
-        shows("barrier off", super::laws::DECLINED_MOVES_NOTHING)
+        shows("barrier off", commit::laws::DECLINED_MOVES_NOTHING)
             .with(&["deadline 1s"])
             .under(&[Fault::Delay]),
         shows("failed-undo swallow", Law::MONEY_IS_CONSERVED).with(&["closed both"]),
@@ -162,8 +161,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
         shows("order credit-first", Law::NO_ACCOUNT_IS_OVERDRAWN).with(&["bob spends", "funds 50"])
     ]),
 ];
-
-pub(crate) use words::NOTES;
 
 /// Lists the banks in the order of the saga's steps.
 fn steps(settings: &Settings) -> Vec<NodeId> {

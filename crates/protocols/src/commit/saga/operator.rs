@@ -1,15 +1,14 @@
 //! The person on call, who repairs a failed saga: they get a new account from the customer, and enter it.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Machine, Slip, Stamp};
+use faultline_arenas::commit::Workload;
+use faultline_arenas::commit::event::saga as event;
+use faultline_arenas::ledger::{Cents, PaymentId};
+use faultline_arenas::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, says};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, Undated, phrase, rule};
-
-use super::event;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Machine, Slip, Stamp};
-use crate::commit::Workload;
-use crate::ledger::{Cents, PaymentId};
-use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, says};
-use crate::{Glance, Row};
 
 /// The time that the operator needs to reach the customer. A real one needs hours, but a search tries its faults
 /// only in the first seconds, and must cover the repair.

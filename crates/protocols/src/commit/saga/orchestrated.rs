@@ -2,21 +2,21 @@
 
 use std::hash::{Hash, Hasher};
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine, PlanStep, Stamp};
+use faultline_arenas::commit::wire::Request as Customer;
+use faultline_arenas::commit::{AMOUNT, Workload, back_off, event, items};
+use faultline_arenas::ledger::{Booked, Booking, PaymentId, Score};
+use faultline_arenas::settings::Settings;
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, Countdown, Dated, NodeId, Rare, Rule, Span, phrase, rule};
 
 use super::debt::{Debt, OnRefusal};
 use super::operator::Escalation;
 use super::words::{COMPENSATION, DEADLINE, FAILED_UNDO, SAGA, SAGA_LOG};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine, PlanStep, Stamp};
 use crate::commit::local::{Key, Request};
-use crate::commit::wire::Request as Customer;
-use crate::commit::{AMOUNT, Workload, back_off, event, items};
-use crate::ledger::{Booked, Booking, PaymentId, Score};
-use crate::settings::Settings;
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// How long the service waits for a bank before it first asks again.
 const STEP_TIMEOUT: Span = Span::s(2);

@@ -1,9 +1,6 @@
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const ORCHESTRATED: Text = Text::new(
     "One bank after the other books the transfer, at once and visibly. If one refuses, the steps before it \
@@ -250,5 +247,3 @@ pub(super) const SAGA: Text = Text::new("saga", "Saga 进度");
 pub(super) const TO_PUBLISH: Text = Text::new("to publish, transfer {}", "转账 #{} 待发送的事件");
 pub(super) const IN_OUTBOX: Text =
     Text::new("in the outbox, transfer {}", "本地消息表中，转账 #{} 的事件");
-
-pub(crate) const NOTES: Notes = notes!("commit/saga");

@@ -1,19 +1,20 @@
 //! A branch: the bank's part of the transfer, as its database driver runs it.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::commit::words::BOOKING;
+use faultline_arenas::commit::{AMOUNT, SERVICE, call, event, items};
+use faultline_arenas::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::wording::{Timed, TimerWords, reply_timeout};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
 use super::{About, Packet};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Slip, Stamp};
-use crate::commit::local::{BOOKING, on_audit};
-use crate::commit::{AMOUNT, SERVICE, call, event, items};
-use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::wording::{Timed, TimerWords, reply_timeout};
-use crate::{Glance, Row};
+use crate::commit::local::on_audit;
 
 /// How long a bank waits for the coordinator's answer.
 const RPC_TIMEOUT: Span = Span::s(15);

@@ -1,18 +1,18 @@
 //! The coordinator: the transfer service.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine, Stamp};
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::words::{UNANSWERED, banks_late};
+use faultline_arenas::commit::{AMOUNT, Workload, back_off, event, items};
+use faultline_arenas::ledger::{Booked, Booking, Cents, PaymentId, Score};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, Countdown, Dated, NodeId, Rule, Span, phrase, rule};
 use litemap::LiteMap;
 
 use super::{About, Packet};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine, Stamp};
-use crate::commit::wire::Request;
-use crate::commit::words::{UNANSWERED, banks_late};
-use crate::commit::{AMOUNT, Workload, back_off, event, items};
-use crate::ledger::{Booked, Booking, Cents, PaymentId, Score};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The initial time-out for the banks to commit or roll back their branches.
 const REMINDER: Span = Span::s(3);

@@ -44,16 +44,16 @@ pub(crate) mod branch;
 pub(crate) mod coordinator;
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::{ARENA, LAWS, Nodes, Workload, items};
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::ledger::{Cents, PaymentId};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::{Dated, phrase};
 
-use super::{ARENA, LAWS, Nodes, Workload, items};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::ledger::{Cents, PaymentId};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Worded, says};
 use branch::Branch;
 use coordinator::Coordinator;
 
@@ -82,8 +82,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     ),
 )
 .weaknesses(&[weakness(SpotFault::LostMessage, Machine::Coordinator, "dirty write")])];
-
-pub(crate) use words::NOTES;
 
 /// A packet with the id of its transfer, which Seata calls a global transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

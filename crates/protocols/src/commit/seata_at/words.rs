@@ -1,10 +1,7 @@
+use faultline_arenas::commit::WORKLOAD;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::commit::WORKLOAD;
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "Every bank commits its part at once, and keeps the row as it was before. A global lock keeps others from \
@@ -65,5 +62,3 @@ pub(super) const OTHER_WRITES: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("commit/seata_at");

@@ -1,17 +1,18 @@
 //! A bank: reserves its part of the transfer, and books or releases it later.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::commit::words::BOOKING;
+use faultline_arenas::commit::{AMOUNT, Workload, event, items};
+use faultline_arenas::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
+use faultline_arenas::wording::Phrase;
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
 use litemap::LiteMap;
 
 use super::Packet;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Slip, Stamp};
-use crate::commit::local::{BOOKING, on_audit};
-use crate::commit::{AMOUNT, Workload, event, items};
-use crate::ledger::{Account, Booked, Booking, Cents, Claim, Claimed, PaymentId, Score};
-use crate::wording::Phrase;
-use crate::{Glance, Never, Row};
+use crate::commit::local::on_audit;
 
 #[derive(Clone, Debug)]
 pub(super) struct Bank {

@@ -1,17 +1,17 @@
 //! The transaction manager: the transfer service.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Machine, Stamp};
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::words::{UNANSWERED, banks_late};
+use faultline_arenas::commit::{Workload, back_off, event, items};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, Undated, rule};
 
 use super::Packet;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Machine, Stamp};
-use crate::commit::wire::Request;
-use crate::commit::words::{UNANSWERED, banks_late};
-use crate::commit::{Workload, back_off, event, items};
-use crate::ledger::PaymentId;
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// How long the manager waits at first for the answers to Confirm or Cancel.
 const TIMEOUT: Span = Span::s(3);

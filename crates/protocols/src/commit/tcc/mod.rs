@@ -30,17 +30,17 @@ pub(crate) mod bank;
 pub(crate) mod manager;
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::{ARENA, LAWS, Nodes, Workload};
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::ledger::{Cents, PaymentId};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, Delivery, phrase};
 
-use super::{ARENA, LAWS, Nodes, Workload};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::ledger::{Cents, PaymentId};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Worded, says};
 use bank::{Bank, EmptyRollback};
 use manager::TccManager;
 
@@ -80,8 +80,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     ),
 )
 .weaknesses(&[weakness(SpotFault::LostMessage, Machine::Coordinator, "non-idempotent Confirm")])];
-
-pub(crate) use words::NOTES;
 
 /// A message between the manager and a bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

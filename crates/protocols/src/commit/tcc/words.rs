@@ -1,10 +1,7 @@
+use faultline_arenas::commit::WORKLOAD;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::commit::WORKLOAD;
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "Every bank first reserves the amount, and leaves the account unlocked. If all can, the transfer is \
@@ -87,5 +84,3 @@ pub(super) const TRY_TIMEOUT: Quantity = Quantity {
     ),
     range: Range::Time { default: Span::s(3), least: Span::ms(100), most: Span::s(600) },
 };
-
-pub(crate) const NOTES: Notes = notes!("commit/tcc");

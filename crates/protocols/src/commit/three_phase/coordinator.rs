@@ -1,18 +1,18 @@
 //! The coordinator: the transfer service.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Machine};
+use faultline_arenas::commit::database::{Decision, Transaction};
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::words::{COLLECTING, COLLECTS_VOTES, LOG, UNANSWERED};
+use faultline_arenas::commit::{Workload, event, items};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, rule};
 
 use super::wire::Packet;
 use super::{ANSWER_TIMEOUT, PeerTimeout, attempt};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Machine};
-use crate::commit::database::{Decision, Transaction};
-use crate::commit::wire::Request;
-use crate::commit::words::{COLLECTING, COLLECTS_VOTES, LOG, UNANSWERED};
-use crate::commit::{Workload, event, items};
-use crate::ledger::PaymentId;
-use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Coordinator {

@@ -39,19 +39,19 @@ pub(crate) mod participant;
 mod wire;
 mod words;
 
+use faultline_arenas::Entry;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::database::Transaction;
+use faultline_arenas::commit::{self, ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::{Law, PaymentId};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{Timed, TimerWords};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
 
-use super::database::Transaction;
-use super::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
-use crate::Entry;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::{Law, PaymentId};
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{Timed, TimerWords};
 use coordinator::Coordinator;
 use participant::Participant;
 
@@ -82,11 +82,9 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         "仅协调者宕机不会阻塞；但网络分区可能让转账只做一半。",
     ),
 )
-.dialect(&super::dialect::VOTING)
+.dialect(&commit::dialect::VOTING)
 .weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Coordinator, "blocking")])
 .workloads(&[shows("", Law::A_TRANSFER_IS_ATOMIC).under(&[Fault::Cut, Fault::Cut])])];
-
-pub(crate) use words::NOTES;
 
 /// How long a coordinator waits for the banks.
 const ANSWER_TIMEOUT: Span = Span::s(3);

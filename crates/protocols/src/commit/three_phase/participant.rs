@@ -1,21 +1,21 @@
 //! A participant: a bank. If the coordinator is silent, it becomes the backup coordinator.
 
+use faultline_arenas::Glance;
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item};
+use faultline_arenas::commit::database::{
+    AccountLock, Database, Decision, Transaction, end, let_in, on_audit,
+};
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::words::TAKES_OVER;
+use faultline_arenas::commit::{SERVICE, Workload, back_off, event};
+use faultline_arenas::ledger::{Account, Cents, Score};
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, phrase, rule};
 
 use super::wire::{Packet, ParticipantState};
 use super::{ANSWER_TIMEOUT, COORDINATOR_TIMEOUT, PeerTimeout, attempt};
-use crate::Glance;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item};
-use crate::commit::database::{
-    AccountLock, Database, Decision, Transaction, end, let_in, on_audit,
-};
-use crate::commit::wire::Request;
-use crate::commit::words::TAKES_OVER;
-use crate::commit::{SERVICE, Workload, back_off, event};
-use crate::ledger::{Account, Cents, Score};
-use crate::wording::Phrase;
 
 #[derive(Clone, Debug)]
 pub(super) struct Participant {

@@ -1,19 +1,19 @@
 //! The coordinator: the transfer service.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Machine};
+use faultline_arenas::commit::database::{Decision, Transaction};
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::words::{COLLECTING, COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
+use faultline_arenas::commit::{back_off, items};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, rule};
 
 use super::wire::Packet;
 use super::{Presume, VOTE_TIMEOUT, Variant};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Machine};
-use crate::commit::database::{Decision, Transaction};
-use crate::commit::wire::Request;
-use crate::commit::words::{COLLECTING, COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
-use crate::commit::{back_off, items};
-use crate::ledger::PaymentId;
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Coordinator {

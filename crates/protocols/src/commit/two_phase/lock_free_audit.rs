@@ -2,25 +2,24 @@
 //!
 //! A bank's snapshot is the number of transactions that it has committed, and a read from it leaves out all later ones.
 //! Each bank counts for itself, so two snapshots can disagree on whether a transfer has committed. Percolator cures that
-//! with one timestamp for all banks, and the [`Auditor`](crate::commit::audit::Auditor) with locks.
+//! with one timestamp for all banks, and the [`Auditor`](faultline_arenas::commit::audit::Auditor) with locks.
 //!
 //! # What is not modelled
 //! A snapshot outlives its bank's crash. The auditor does not retry: if a message is lost, it has no total.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine};
+use faultline_arenas::commit::audit::{Begin, Report};
+use faultline_arenas::commit::call::AUDIT;
+use faultline_arenas::commit::database::Database;
+use faultline_arenas::commit::wire::Audit;
+use faultline_arenas::commit::{Workload, event, items};
+use faultline_arenas::ledger::{Cents, Score};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, phrase, rule};
 use litemap::LiteMap;
-
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine};
-use crate::commit::audit::{Begin, Report};
-use crate::commit::call::AUDIT;
-use crate::commit::database::Database;
-use crate::commit::wire::Audit;
-use crate::commit::{Workload, event, items};
-use crate::ledger::{Cents, Score};
-use crate::wording::{MessageWords, Phrase, Worded, says};
-use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LockFreeAuditor {

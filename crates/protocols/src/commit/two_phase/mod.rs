@@ -48,7 +48,7 @@
 //!
 //! # What is not modelled
 //! PREPARE carries the work, whereas R* does the work before PREPARE. There is no tree of coordinators. Every bank
-//! writes in a transfer; the read-only transaction is the audit ([`audit`](super::audit)). Logs are never truncated, so
+//! writes in a transfer; the read-only transaction is the audit ([`audit`](faultline_arenas::commit::audit)). Logs are never truncated, so
 //! a bank can always tell what became of a transaction.
 
 pub(crate) mod coordinator;
@@ -57,18 +57,17 @@ pub(crate) mod subordinate;
 mod wire;
 mod words;
 
+use faultline_arenas::actor::Member;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::database::Decision;
+use faultline_arenas::commit::{self, ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::Span;
 
-use super::{Nodes, Workload};
-use crate::actor::Member;
-use crate::card::Machine;
-use crate::commit::database::Decision;
-use crate::commit::{ARENA, ISOLATED, WORKLOAD};
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role};
 use coordinator::Coordinator;
 use lock_free_audit::LockFreeAuditor;
 use subordinate::Subordinate;
@@ -106,16 +105,14 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         "各银行要么都提交，要么都不提交；但协调者宕机可能造成阻塞。",
     ),
 )
-.dialect(&super::dialect::VOTING)
+.dialect(&commit::dialect::VOTING)
 .weaknesses(&[
     weakness(SpotFault::CrashForGood, Machine::Coordinator, "blocking"),
     weakness(SpotFault::Crash(Span::s(40)), Machine::Bank, "unlogged vote"),
 ])
-.workloads(&[shows("refusal-log lazy", super::laws::DECLINED_MOVES_NOTHING)
+.workloads(&[shows("refusal-log lazy", commit::laws::DECLINED_MOVES_NOTHING)
     .under(&[Fault::Crash, Fault::Drop, Fault::Delay])
     .of(&["transfers"])])];
-
-pub(crate) use words::NOTES;
 
 /// How long the coordinator waits for votes, and at first for acknowledgements.
 const VOTE_TIMEOUT: Span = Span::s(3);

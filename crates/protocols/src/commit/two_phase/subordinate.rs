@@ -1,16 +1,18 @@
 //! A subordinate: a bank.
 
+use faultline_arenas::Glance;
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::Card;
+use faultline_arenas::commit::database::{
+    Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit,
+};
+use faultline_arenas::commit::{back_off, event};
+use faultline_arenas::ledger::{Account, Cents, Score};
 use faultline_kernel::{NodeId, Rule, rule};
 
 use super::lock_free_audit::on_query;
 use super::wire::Packet;
 use super::{DOUBT_TIMEOUT, InDoubt, Presume, Variant};
-use crate::Glance;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::Card;
-use crate::commit::database::{Bank, Database, Decision, InDoubtFor, Transaction, end, on_audit};
-use crate::commit::{back_off, event};
-use crate::ledger::{Account, Cents, Score};
 
 #[derive(Clone, Debug)]
 pub(super) struct Subordinate {

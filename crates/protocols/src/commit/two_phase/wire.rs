@@ -1,12 +1,11 @@
 //! The messages between the coordinator and the banks.
 
+use faultline_arenas::commit::database::{Decision, Transaction};
+use faultline_arenas::commit::words::{ASK_FOR_VOTE, INQUIRE};
+use faultline_arenas::ledger::Cents;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, phrase};
-
-use crate::commit::database::{Decision, Transaction};
-use crate::commit::words::{ASK_FOR_VOTE, INQUIRE};
-use crate::ledger::Cents;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Packet {

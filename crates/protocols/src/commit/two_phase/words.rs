@@ -1,8 +1,5 @@
+use faultline_arenas::settings::{Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "The coordinator asks every bank for its vote. Only when all have voted YES does it tell them to commit.",
@@ -201,5 +198,3 @@ pub(super) const AUDIT_READS: Switch = Switch {
         ),
     ],
 };
-
-pub(crate) const NOTES: Notes = notes!("commit/two_phase");

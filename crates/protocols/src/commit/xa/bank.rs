@@ -1,16 +1,16 @@
 //! A bank's database. It only answers: it has no timer, and sends nothing by itself.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Stamp};
+use faultline_arenas::commit::database::{
+    AccountLock, Bank, Database, Decision, Transaction, end, let_in, on_audit,
+};
+use faultline_arenas::commit::{Workload, event};
+use faultline_arenas::ledger::{Account, Cents, Score};
+use faultline_arenas::{Glance, Never};
 use faultline_kernel::{NodeId, Rule, phrase, rule};
 
 use super::wire::XaMessage;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Stamp};
-use crate::commit::database::{
-    AccountLock, Bank, Database, Decision, Transaction, end, let_in, on_audit,
-};
-use crate::commit::{Workload, event};
-use crate::ledger::{Account, Cents, Score};
-use crate::{Glance, Never};
 
 pub(super) struct ResourceManager {
     pub(super) workload: Workload,

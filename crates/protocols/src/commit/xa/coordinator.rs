@@ -1,19 +1,19 @@
 //! The coordinator: it prepares every branch, stores its decision, and tells each bank once.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine, Stamp};
+use faultline_arenas::commit::database::{Decision, Transaction};
+use faultline_arenas::commit::wire::Request;
+use faultline_arenas::commit::words::{COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
+use faultline_arenas::commit::{Workload, items};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 
 use super::recovery::{Findings, RecoveryJob};
 use super::wire::XaMessage;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine, Stamp};
-use crate::commit::database::{Decision, Transaction};
-use crate::commit::wire::Request;
-use crate::commit::words::{COLLECTS_VOTES, LOG, UNANSWERED, banks_late};
-use crate::commit::{Workload, items};
-use crate::ledger::PaymentId;
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 const VOTE_TIMEOUT: Span = Span::s(8);
 const RECOVERY: Text = Text::new("recovery job", "恢复任务");

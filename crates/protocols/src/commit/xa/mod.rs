@@ -24,17 +24,16 @@ mod coordinator;
 mod recovery;
 mod wire;
 
+use faultline_arenas::Entry;
+use faultline_arenas::assumption::Assumption;
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::settings::{Knobs, Quantity, Range, Switch, choice, mistake};
+use faultline_arenas::weakness::{SpotFault, weakness};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
 
-use super::{ARENA, ISOLATED, Nodes, WORKLOAD, Workload};
-use crate::assumption::Assumption;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::entry::notes;
-use crate::settings::{Knobs, Quantity, Range, Switch, choice, mistake};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Notes};
 use bank::ResourceManager;
 use coordinator::TransactionManager;
 use recovery::RecoveryJob;
@@ -90,8 +89,6 @@ const NO_LATE_WORK: Assumption = Assumption {
         "前提：设置了较短的 lock_timeout，且恢复任务先写回滚记录再回滚。否则超时的分支会越积越多，迟到的提交还可能让转账只做一半。",
     ),
 };
-
-pub(super) const NOTES: Notes = notes!("commit/xa");
 
 const RECOVERY: Switch = Switch {
     name: "recovery",

@@ -4,12 +4,12 @@
 //! prepared transactions again. A transaction that is in the first list and no longer running cannot get a record
 //! later. A record whose branch is not in the second list is no longer needed.
 
+use faultline_arenas::commit::Workload;
+use faultline_arenas::commit::database::{Decision, Transaction};
 use faultline_kernel::{NodeId, Span};
 
 use super::coordinator::{Context, ManagerMemory, ManagerTimer};
 use super::wire::XaMessage;
-use crate::commit::Workload;
-use crate::commit::database::{Decision, Transaction};
 
 #[derive(Clone, Copy)]
 pub(super) struct RecoveryJob {

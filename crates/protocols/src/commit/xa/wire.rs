@@ -1,13 +1,13 @@
 //! The coordinator's statements, and a database's replies.
 
+use faultline_arenas::commit::database::{Decision, Transaction};
+use faultline_arenas::commit::words::ASK_FOR_VOTE;
+use faultline_arenas::ledger::Cents;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, phrase};
 
 use super::recovery::Findings;
-use crate::commit::database::{Decision, Transaction};
-use crate::commit::words::ASK_FOR_VOTE;
-use crate::ledger::Cents;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum XaMessage {

@@ -1,16 +1,16 @@
 //! The auditor adds up both accounts, again and again. It pays nothing, but it locks what it reads, so a
 //! worker that wants to pay always meets a younger transaction.
 
+use faultline_arenas::actor::{self, Actor, Message, Seen};
+use faultline_arenas::card::{Card, Machine};
+use faultline_arenas::lock::{Job, JobId, ORDER, Progress};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, rule};
 
 use super::TwoLocks;
 use super::transaction::{Client, TransactionStep, give_back};
 use super::wire::{Account, Timer};
-use crate::actor::{self, Actor, Message, Seen};
-use crate::card::{Card, Machine};
-use crate::lock::{Job, JobId, ORDER, Progress};
-use crate::{Glance, Row};
 
 /// The delay between the auditor's start and its first audit.
 const FIRST: Span = Span::ms(1);

@@ -4,17 +4,18 @@
 //! wound-wait compare its age with all of them. Then all waits in the system go from older to younger, or
 //! all from younger to older, and there can be no cycle, whoever gets the lock next.
 
+use faultline_arenas::actor::{self, Actor, Seen};
+use faultline_arenas::card::{Card, Machine};
+use faultline_arenas::ledger::Score;
+use faultline_arenas::lock::cards;
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, rule};
 use litemap::LiteMap;
 
 use super::Policy;
 use super::wire::{Account, Message, Stamp, Txn};
-use crate::actor::{self, Actor, Seen};
-use crate::card::{Card, Machine};
-use crate::ledger::Score;
-use crate::lock::{cards, record};
-use crate::{Glance, Never, Row};
+use crate::lock::record;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct LockRequest {

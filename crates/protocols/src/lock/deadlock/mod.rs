@@ -50,16 +50,16 @@ pub(crate) mod transaction;
 pub(crate) mod wire;
 mod words;
 
+use faultline_arenas::actor::{Member, Message};
+use faultline_arenas::card::{Item, Machine};
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::lock::{self, ARENA, Cx, IGNORED, Job, Lock, Progress, open, released};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::{NodeId, Rule, Span};
 
-use super::{ARENA, Cx, IGNORED, Job, Lock, Progress, open, released};
-use crate::actor::{Member, Message};
-use crate::card::{Item, Machine};
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::settings::{Knobs, Settings};
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role, Row};
 use auditor::Auditor;
 use manager::Vault;
 use transaction::{Client, LockOrder, give_back};
@@ -87,8 +87,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     ),
 )
 .weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Worker, "orphaned lock")])];
-
-pub(crate) use words::NOTES;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Policy {
@@ -176,7 +174,7 @@ impl Lock for TwoLocks {
         if let wire::Message::Unlocked(_, txn) = message {
             released(txn.job.number, true, cx);
         }
-        let order = job.map_or(super::ORDER, |job| job.order);
+        let order = job.map_or(lock::ORDER, |job| job.order);
         self.on_packet(client, order, message, cx)
     }
 

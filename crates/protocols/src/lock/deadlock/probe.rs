@@ -16,6 +16,8 @@
 //! all the way round, so each cycle has one victim, and a transaction that keeps its timestamp is not
 //! chosen again and again.
 
+use faultline_arenas::actor::Cx;
+use faultline_arenas::lock::{IGNORED, Progress};
 use faultline_kernel::{Rule, Span, rule};
 
 use super::TwoLocks;
@@ -23,8 +25,6 @@ use super::transaction::{
     Client, Leg, LockOrder, LockWait, TransactionStep, Transactor, give_back,
 };
 use super::wire::{Message, Probe, Stamp, Timer, Txn};
-use crate::actor::Cx;
-use crate::lock::{IGNORED, Progress};
 
 /// How long a transaction waits before it sends probes, and between them.
 pub(super) const EVERY: Span = Span::s(1);

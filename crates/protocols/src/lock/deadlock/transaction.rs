@@ -1,17 +1,17 @@
 //! A transaction locks one account, works there for a while, locks the other, and releases both at the
 //! end. It asks for one lock at a time and releases none before the end: two-phase locking.
 
+use faultline_arenas::Row;
+use faultline_arenas::actor::{Actor, Cx};
+use faultline_arenas::card::Item;
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Rule, ran, rule};
 use litemap::LiteMap;
 
 use super::wire::{Account, Message, Stamp, Timer, Txn};
 use super::{Policy, TwoLocks, probe};
-use crate::Row;
-use crate::actor::{Actor, Cx};
-use crate::card::Item;
-use crate::ledger::PaymentId;
-use crate::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT};
 
 /// An actor that locks accounts: a worker, or the auditor.
 pub(crate) trait Transactor: Actor<Timer: From<Timer>> {}

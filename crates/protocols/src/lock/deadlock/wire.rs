@@ -2,11 +2,12 @@
 
 use std::fmt;
 
+use faultline_arenas::lock::{JobId, labels};
+use faultline_arenas::wording::{
+    MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout, says,
+};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, phrase};
-
-use crate::lock::{JobId, labels};
-use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout, says};
 
 /// An account, and its lock manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,10 +1,7 @@
+use faultline_arenas::lock::with_workload;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::lock::with_workload;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "To move money between two accounts, a worker locks both. Workers lock them in different \
@@ -159,5 +156,3 @@ pub(super) const AUDITS: Quantity = Quantity {
     ),
     range: Range::Count { default: 0, least: 0, most: 1_000 },
 };
-
-pub(crate) const NOTES: Notes = notes!("lock/deadlock");

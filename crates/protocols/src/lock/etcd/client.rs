@@ -1,5 +1,9 @@
 //! The etcd lock's client: it opens a session, joins the queue, and waits for the key before its own to be deleted.
 
+use faultline_arenas::Row;
+use faultline_arenas::connection::{Connection, Numbering, Taken, Ticket};
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
 use faultline_kernel::services::etcd::{
     self, Compare, Done, Error, Header, Key, KeyValue, Keys, LeaseId, Op, Range, Relation, Request,
     Response, Revision, Target, ToClient, Txn,
@@ -8,10 +12,6 @@ use faultline_kernel::text::Text;
 use faultline_kernel::{Rule, Span, ran};
 
 use super::{Cx, EtcdLock, LEASE, Message, Timer, prefix};
-use crate::Row;
-use crate::connection::{Connection, Numbering, Taken, Ticket};
-use crate::lock::ledger::Fence;
-use crate::lock::{IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(crate) struct Client {

@@ -36,21 +36,23 @@ pub(crate) mod client;
 pub(crate) mod serving;
 mod words;
 
+use faultline_arenas::actor::{self, Member};
+use faultline_arenas::card::Machine;
+use faultline_arenas::connection::Ticket;
+use faultline_arenas::descriptor::{Descriptor, Formation, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::{Law, PaymentId};
+use faultline_arenas::lock::{
+    self, ARENA, FENCING, IGNORED, Job, Lock, Progress, labels, open, released,
+};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::services::etcd::{Done, Key, Keys, Op, Range, Request, Response, ToClient};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, Rule, Span, ran};
 
-use super::{ARENA, FENCING, IGNORED, Job, Lock, Progress, labels, open, released};
-use crate::actor::{self, Member};
-use crate::card::Machine;
-use crate::connection::Ticket;
-use crate::descriptor::{Descriptor, Formation, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::{Law, PaymentId};
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, reply_timeout};
-use crate::{Entry, Role, Row};
 use client::Client;
 use serving::Etcd;
 
@@ -87,8 +89,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
             play until 7s",
         ),
 ])];
-
-pub(crate) use words::NOTES;
 
 #[derive(Clone, Debug)]
 struct EtcdLock {
@@ -222,7 +222,7 @@ impl Timed for Timer {
     }
 }
 
-type Cx<'a, 'w> = super::Cx<'a, 'w, EtcdLock>;
+type Cx<'a, 'w> = lock::Cx<'a, 'w, EtcdLock>;
 
 const LEASE: Text = Text::new("lease {}", "租约 {}");
 
@@ -232,7 +232,7 @@ fn prefix(order: PaymentId) -> Key {
 
 impl EtcdLock {
     pub(crate) fn of(settings: &Settings) -> EtcdLock {
-        let seconds = settings.time_of(&super::LEASE).as_ms().div_ceil(1_000);
+        let seconds = settings.time_of(&lock::LEASE).as_ms().div_ceil(1_000);
         EtcdLock {
             fencing: settings.is_at(&FENCING, "on"),
             watches_from_now: settings.is_at(&words::WATCH_FROM, "now"),

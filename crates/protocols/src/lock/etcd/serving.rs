@@ -1,5 +1,11 @@
 //! etcd as a node of the arena. It saves its state before it answers.
 
+use faultline_arenas::actor::{self, Actor, Seen};
+use faultline_arenas::card::{Card, RecordKind};
+use faultline_arenas::ledger::Score;
+use faultline_arenas::lock::{ORDER, cards, worker_of};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::services::etcd::{
     ClientId, Deadlines, Keys, LeaseId, Range, Request, Revision, Server, State, ToClient,
 };
@@ -7,12 +13,7 @@ use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 
 use super::{LEASE, Message, prefix};
-use crate::actor::{self, Actor, Seen};
-use crate::card::{Card, RecordKind};
-use crate::ledger::Score;
-use crate::lock::{ORDER, cards, record, worker_of};
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
+use crate::lock::record;
 
 pub(crate) struct Etcd;
 

@@ -1,9 +1,6 @@
+use faultline_arenas::lock::{FENCING, KEY, LEASE, with_workload};
+use faultline_arenas::settings::{Quantity, Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::lock::{FENCING, KEY, LEASE, with_workload};
-use crate::settings::{Quantity, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "Every worker puts a key with a lease into etcd. The key with the lowest create revision has \
@@ -72,5 +69,3 @@ pub(super) const AFTER_WAITING: Switch = Switch {
 };
 
 pub(super) const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);
-
-pub(crate) const NOTES: Notes = notes!("lock/etcd");

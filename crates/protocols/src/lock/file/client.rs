@@ -1,5 +1,8 @@
 //! The client of the lock file.
 
+use faultline_arenas::Row;
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{self, IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
 use faultline_kernel::services::files::{
     Access, Answer, AttributeCache, Call, Done, Fd, Flags, Path, Stat,
 };
@@ -7,10 +10,7 @@ use faultline_kernel::text::Text;
 use faultline_kernel::{Rule, Span, ran};
 
 use super::{FileLock, FileRequest, Handle, Message, Steal};
-use crate::Row;
-use crate::lock::ledger::Fence;
 use crate::lock::timers::Timer;
-use crate::lock::{self, IGNORED, Job, Progress, REPLY_TIMEOUT, event, third_of};
 
 type Cx<'a, 'w> = lock::Cx<'a, 'w, FileLock>;
 

@@ -44,21 +44,21 @@ mod serving;
 mod wire;
 mod words;
 
+use faultline_arenas::actor::{self, Member};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::ledger::{Law, PaymentId};
+use faultline_arenas::lock::{
+    ARENA, Cx, FENCING, IGNORED, Job, Lock, Progress, WATCHDOG, longest_hold, open, released,
+    third_of,
+};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::services::files::Path;
 use faultline_kernel::{Rule, Span, ran};
 
 use super::timers::Timer;
-use super::{
-    ARENA, Cx, FENCING, IGNORED, Job, Lock, Progress, WATCHDOG, longest_hold, open, released,
-    third_of,
-};
-use crate::actor::{self, Member};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::ledger::{Law, PaymentId};
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role, Row};
 use client::{Client, stop_renewing};
 use serving::Files;
 use wire::{FileRequest, Handle, Message};
@@ -96,8 +96,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     "bank-timeout 90s",
 ])])
 .assuming(&[words::ATOMIC_APPEND])];
-
-pub(crate) use words::NOTES;
 
 /// What a worker does about a file whose owner may be dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,16 +1,17 @@
 //! The file server as a node of the arena: requests are system calls, and the ages of files are timers.
 
+use faultline_arenas::actor::{self, Actor, Seen};
+use faultline_arenas::card::{Card, Item, RecordKind};
+use faultline_arenas::ledger::Score;
+use faultline_arenas::lock::{ORDER, cards, worker_of};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::services::files::{Ages, Answer, Call, FileSystem, Inode, Process};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, NodeId, Rule, Span, phrase, rule};
 
 use super::{Handle, Message};
-use crate::actor::{self, Actor, Seen};
-use crate::card::{Card, Item, RecordKind};
-use crate::ledger::Score;
-use crate::lock::{ORDER, cards, record, worker_of};
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
+use crate::lock::record;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Files {

@@ -1,11 +1,10 @@
 //! The messages between clients and the file server.
 
+use faultline_arenas::lock::{JobId, labels};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded};
 use faultline_kernel::services::files::{Answer, Call, Done, Stat};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, phrase};
-
-use crate::lock::{JobId, labels};
-use crate::wording::{MessageWords, Phrase, Worded};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum FileRequest {

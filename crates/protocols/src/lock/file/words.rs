@@ -1,11 +1,8 @@
+use faultline_arenas::assumption::Assumption;
+use faultline_arenas::lock::{FENCING, KEY, WATCHDOG, with_workload};
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::assumption::Assumption;
-use crate::entry::notes;
-use crate::lock::{FENCING, KEY, WATCHDOG, with_workload};
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "Whoever creates a file that must not exist yet holds the lock. A file does not know whether \
@@ -138,5 +135,3 @@ pub(super) const ATOMIC_APPEND: Assumption = Assumption {
         "前提：追加写文件是原子的。NFS 不保证这一点，两个 worker 可能拿到同一个栅栏令牌。",
     ),
 };
-
-pub(crate) const NOTES: Notes = notes!("lock/file");

@@ -6,10 +6,9 @@
 
 use std::fmt;
 
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::worker_letter;
 use faultline_kernel::{Dated, NodeId};
-
-use crate::lock::ledger::Fence;
-use crate::lock::worker_letter;
 
 /// A Lamport timestamp: the sender's clock value and its node. If numbers are equal, the lower node comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

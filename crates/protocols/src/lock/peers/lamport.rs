@@ -26,16 +26,16 @@
 //! The paper assumes that every message arrives and no process fails. Here a worker forgets its clock
 //! and all requests in a crash. Then, as after a lost request, two workers may have the lock.
 
+use faultline_arenas::card::Item;
+use faultline_arenas::lock::{FENCING, IGNORED, Job, KEY, Lock, Progress, WORKLOAD, cards};
+use faultline_arenas::settings::{Knobs, Settings, Switch, choice, mistake};
+use faultline_arenas::wording::{MessageWords, Worded, says};
+use faultline_arenas::{Never, Row, actor};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, Delivery, Link, NodeId, Rule, ran, rule};
 
 use super::clock::{Clock, Stamp};
 use super::{LATENCY, letters, listed, peers, requests, row, tally};
-use crate::card::Item;
-use crate::lock::{FENCING, IGNORED, Job, KEY, Lock, Progress, WORKLOAD, cards};
-use crate::settings::{Knobs, Settings, Switch, choice, mistake};
-use crate::wording::{MessageWords, Worded, says};
-use crate::{Never, Row, actor};
 
 pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
 

@@ -20,14 +20,14 @@ mod words;
 
 use std::fmt::Display;
 
+use faultline_arenas::card::{Item, Machine, Tally};
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::lock::{ARENA, Cx, Lock, cards, open, worker_letter};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Span, phrase};
 
-use super::{ARENA, Cx, Lock, cards, open, worker_letter};
-use crate::card::{Item, Machine, Tally};
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role, Row};
 use clock::Stamp;
 use lamport::Lamport;
 use maekawa::Maekawa;
@@ -89,8 +89,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     .weaknesses(&[weakness(SpotFault::CrashForGood, Machine::Worker, "single point of failure")])
     .among_peers(),
 ];
-
-pub use words::NOTES;
 
 /// The minimum and maximum latency between workers, which are in one data centre.
 const LATENCY: (Span, Span) = (Span::us(500), Span::ms(2));

@@ -37,16 +37,16 @@
 //! paper's covers only those of others, and its own is one higher. A worker keeps only its clock through
 //! a crash.
 
+use faultline_arenas::card::Item;
+use faultline_arenas::lock::{FENCING, IGNORED, Job, KEY, Lock, Progress, WORKLOAD};
+use faultline_arenas::settings::{Knobs, Settings, Switch, choice, mistake};
+use faultline_arenas::wording::{MessageWords, Worded, says};
+use faultline_arenas::{Never, Row, actor};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, Delivery, Link, NodeId, Rule, ran};
 
 use super::clock::{Clock, Stamp};
 use super::{LATENCY, letters, listed, own_request, peers, requests, row, tally};
-use crate::card::Item;
-use crate::lock::{FENCING, IGNORED, Job, KEY, Lock, Progress, WORKLOAD};
-use crate::settings::{Knobs, Settings, Switch, choice, mistake};
-use crate::wording::{MessageWords, Worded, says};
-use crate::{Never, Row, actor};
 
 pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
 

@@ -1,8 +1,5 @@
 use faultline_kernel::text::Text;
 
-use crate::Notes;
-use crate::entry::notes;
-
 pub(super) const RICART_AGRAWALA: Text = Text::new(
     "A worker that wants the lock asks all others and waits for every reply. A worker that asked \
      earlier replies later. There is no server, and one dead worker stops everybody.",
@@ -25,5 +22,3 @@ pub(super) const MAEKAWA: Text = Text::new(
     "每个 worker 只询问自己那一组成员（法定人数，quorum），任意两组都有共同成员，而成员一次只为一个请求\
      锁定。占着成员却凑不齐的 worker 会被要求让出，否则就会死锁。",
 );
-
-pub const NOTES: Notes = notes!("lock/peers");

@@ -1,18 +1,18 @@
 //! The arena's bank, with idempotency keys that a program chooses.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::Card;
+use faultline_arenas::ledger::{Account, Booked, Booking, PaymentId, Score};
+use faultline_arenas::lock::ledger::{Answer, Charge, Ledger};
+use faultline_arenas::lock::{FUNDS, PRICE, cards, event};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, rule};
 use litemap::LiteMap;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::wire::{Answered, Asked, BankOperation, ChargeKey, ChargeRoute, Unclear};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::Card;
-use crate::ledger::{Account, Booked, Booking, PaymentId, Score};
-use crate::lock::ledger::{Answer, Charge, Ledger};
-use crate::lock::{FUNDS, PRICE, cards, event};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 /// The number of charges that fail on a declined card. It exceeds a program's own retries, but lets an endless retry
 /// loop finish.

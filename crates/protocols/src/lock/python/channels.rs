@@ -1,12 +1,12 @@
 //! A worker's channels: the requests that it has open, and their timers.
 
+use faultline_arenas::connection::{Connection, Numbering, Ticket};
+use faultline_arenas::program::answers::{elsewhere, error};
+use faultline_arenas::program::call::{Api, Channel, Event};
 use faultline_kernel::{Rare, Span};
 
 use super::wire::{Alarm, Tag, Timer};
 use super::worker::Context;
-use crate::connection::{Connection, Numbering, Ticket};
-use crate::program::answers::{elsewhere, error};
-use crate::program::call::{Api, Channel, Event};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct ChannelState {

@@ -1,11 +1,11 @@
-//! Reports [a gap](crate::program::gap) that a worker or a server has met.
+//! Reports [a gap](faultline_arenas::program::gap) that a worker or a server has met.
 
+use faultline_arenas::actor::{Actor, Cx};
+use faultline_arenas::lock::event;
 use faultline_kernel::NodeId;
 
 use super::wire::Gap;
-use crate::actor::{Actor, Cx};
-use crate::lock::event;
-pub(super) use crate::program::gap::claim;
+pub(super) use faultline_arenas::program::gap::claim;
 
 /// Reports a gap, with an event and a message to the gateway.
 pub(super) fn tell(line: u32, what: String, cx: &mut Cx<impl Actor>) {

@@ -3,14 +3,14 @@
 //! It first retries like the standard gateway. It then continues with exponential back-off while a worker has a reason
 //! to wait: its program rejects the order without a failed request, uses a key that will expire, or backs off for long.
 
+use faultline_arenas::Glance;
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::Card;
+use faultline_arenas::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
+use faultline_arenas::ledger::{Score, Settlement};
 use faultline_kernel::{NodeId, Rule, Span, rule};
 
 use super::wire::{Failed, Reminder, Waiting};
-use crate::Glance;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::Card;
-use crate::gateway::{AskAgain, Gateway, MOST_ASKS, Submit};
-use crate::ledger::{Score, Settlement};
 
 /// The maximum number of requests. With waits that double from 10 s, the gateway gives up after two weeks.
 const LAST_ASK: u8 = MOST_ASKS + 16;

@@ -1,10 +1,10 @@
 //! The things that differ from worker to worker and from call to call: random values, process numbers and clocks.
 
+use faultline_arenas::connection::Starts;
 use faultline_kernel::{Countdown, Dated, Span};
 use xxhash_rust::xxh3::xxh3_128;
 
 use super::worker::{Context, Worker};
-use crate::connection::Starts;
 
 /// The value of `time.time()` when a run begins: 5 s before 2027 in UTC, so that hour, day and year soon change.
 pub(super) const BEGINNING: f64 = 1_798_761_595.0;

@@ -10,7 +10,7 @@
 //! only in timing. Whatever else a program needs and does not get is a `gap`.
 //!
 //! A late reply is never taken for a newer one. But if you duplicate an answer of the bank, and hold the copy back for
-//! sixteen answered requests, the worker takes it: see `crate::connection`.
+//! sixteen answered requests, the worker takes it: see `faultline_arenas::connection`.
 
 mod bank;
 mod channels;
@@ -24,33 +24,31 @@ mod worker;
 
 use std::sync::{Arc, LazyLock};
 
-use faultline_kernel::{Delivery, Link, NodeId, Span};
-
-use super::redis_server::{PERSISTENCE, Persistence};
-use super::wire::ERRAND;
-use super::workload::{ASK_AGAIN, BANK_TIMEOUT, WORKERS};
-use super::{ARENA, LAWS, ORDER, worker_letter};
-use crate::actor::{Member, Message, System};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::gateway::{Gateway, Submit};
-use crate::ledger::{Law, PaymentId};
-use crate::lock::PRICE;
-use crate::program::settings::{
+use faultline_arenas::actor::{Member, Message, System};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::gateway::{Gateway, Submit};
+use faultline_arenas::ledger::{Law, PaymentId};
+use faultline_arenas::lock::wire::ERRAND;
+use faultline_arenas::lock::workload::{ASK_AGAIN, BANK_TIMEOUT, WORKERS};
+use faultline_arenas::lock::{ARENA, LAWS, ORDER, PRICE, worker_letter};
+use faultline_arenas::program::settings::{
     CARD, CHANCE, CLOCKS, DRAWS, KEY_LIFE, LUCK, NO_ANSWER, ORDERS, REFUSAL, SECOND_ORDER,
     TIME_OF_DAY, UNPAID, failure_status,
 };
-use crate::program::{Language, Program, recipes};
-use crate::settings::{Knobs, Quantity, SHORTEST_SLEEP, Settings, Switch};
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role};
+use faultline_arenas::program::{Language, Program, recipes};
+use faultline_arenas::settings::{Knobs, Quantity, SHORTEST_SLEEP, Settings, Switch};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role};
+use faultline_kernel::{Delivery, Link, NodeId, Span};
+
+use super::redis_server::{PERSISTENCE, Persistence};
 use bank::Bank;
 use gateway::WaitingGateway;
 use host::{FAR_AHEAD, RandomRange};
 use redis::Redis;
 use wire::Alarm;
-pub(crate) use words::NOTES;
 use worker::Worker;
 
 /// The numeric settings. Work time and retry delay are not among them, because the program decides those.

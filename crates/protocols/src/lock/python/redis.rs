@@ -1,6 +1,12 @@
 //! The Redis server for programs. Any key can be a lock: the worker that created it with `NX` or a script is its
 //! holder.
 
+use faultline_arenas::Glance;
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item};
+use faultline_arenas::ledger::{Claim, Claimed, PaymentId, Score};
+use faultline_arenas::lock::{cards, event};
+use faultline_arenas::program::call::Channel;
 use faultline_kernel::services::redis::{Effects, Key, Keyspace, Reply, Request, Session, key_in};
 use faultline_kernel::{Clock, NodeId, Rare, Rule, rule};
 use litemap::LiteMap;
@@ -8,15 +14,9 @@ use litemap::LiteMap;
 use super::gap;
 use super::host::BEGINNING;
 use super::wire::{Command, LockChange, Replied, clipped};
-use crate::Glance;
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item};
-use crate::ledger::{Claim, Claimed, PaymentId, Score};
 use crate::lock::redis_server::{
     self, Expiries, Persistence, Stored, Timer, WallClock, append, fsync,
 };
-use crate::lock::{cards, event};
-use crate::program::call::Channel;
 
 pub(super) struct Redis {
     pub persistence: Persistence,

@@ -1,19 +1,18 @@
 //! The messages between a Python worker, Redis, the bank and the gateway.
 
+use faultline_arenas::connection::Ticket;
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::lock::ledger::{Answer, Fence};
+use faultline_arenas::lock::wire::Request;
+use faultline_arenas::lock::{PRICE, labels};
+use faultline_arenas::program::call::Channel;
+use faultline_arenas::program::{Ending, NOT_PAID};
+use faultline_arenas::wording::{
+    MessageWords, Phrase, Timed, TimerWords, Worded, bank_timeout, reply_timeout,
+};
 use faultline_kernel::services::redis;
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, phrase};
-
-use crate::connection::Ticket;
-use crate::ledger::PaymentId;
-use crate::lock::ledger::{Answer, Fence};
-use crate::lock::wire::Request;
-use crate::lock::{PRICE, labels};
-use crate::program::call::Channel;
-use crate::program::{Ending, NOT_PAID};
-use crate::wording::{
-    MessageWords, Phrase, Timed, TimerWords, Worded, bank_timeout, reply_timeout,
-};
 
 /// The maximum number of characters of a Redis command in a label. A Lua script is longer.
 const LONGEST: usize = 100;

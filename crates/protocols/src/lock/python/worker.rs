@@ -2,6 +2,17 @@
 
 use std::sync::Arc;
 
+use faultline_arenas::Glance;
+use faultline_arenas::actor::{Actor, Cursor, Cx, Message, Seen, Source};
+use faultline_arenas::card::Card;
+use faultline_arenas::ledger::{Claim, Claimed, PaymentId, Score};
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::wire::Request;
+use faultline_arenas::lock::{ORDER, cards, event, worker_letter};
+use faultline_arenas::program::answers::from_bank;
+use faultline_arenas::program::call::{Api, BankRequest, Channel, Event, Need, Start};
+use faultline_arenas::program::settings::HIDDEN_CLOCK;
+use faultline_arenas::program::{Ending, Program, Suspended};
 use faultline_kernel::services::redis;
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span};
@@ -15,17 +26,6 @@ use super::wire::{
     Alarm, Answered, Asked, BankOperation, ChargeKey, ChargeRoute, Command, Failed, LockChange,
     Reminder, Replied, Tag, Timer, Unclear, Waiting,
 };
-use crate::Glance;
-use crate::actor::{Actor, Cursor, Cx, Message, Seen, Source};
-use crate::card::Card;
-use crate::ledger::{Claim, Claimed, PaymentId, Score};
-use crate::lock::ledger::Fence;
-use crate::lock::wire::Request;
-use crate::lock::{ORDER, cards, event, worker_letter};
-use crate::program::answers::from_bank;
-use crate::program::call::{Api, BankRequest, Channel, Event, Need, Start};
-use crate::program::settings::HIDDEN_CLOCK;
-use crate::program::{Ending, Program, Suspended};
 
 /// The maximum number of calls in one step. A program that reads the clock this often is busy-waiting, and time does
 /// not pass within a step.

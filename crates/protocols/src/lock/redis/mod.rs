@@ -36,19 +36,21 @@
 
 mod words;
 
+use faultline_arenas::actor::{self, Member};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock::{
+    ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open,
+};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::{Clock, Rule, Span, ran};
 
 use super::redis_server::{Acquire, Client, KeyLock, Message, Persistence, Server, on_late_reply};
 use super::timers::Timer;
-use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open};
-use crate::actor::{self, Member};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::Law;
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role, Row};
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -78,8 +80,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 .workloads(&[shows("release get-then-delete", Law::AT_MOST_ONE_HOLDER)
     .under(&[Fault::Pause, Fault::Drop])
     .of(&["worker-a"])])];
-
-pub(crate) use words::NOTES;
 
 /// A lock that is one key in a single Redis server.
 #[derive(Clone, Debug)]

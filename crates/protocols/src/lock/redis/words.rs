@@ -1,10 +1,8 @@
+use faultline_arenas::lock::{FENCING, KEY, LEASE, WATCHDOG, with_workload};
+use faultline_arenas::settings::{Quantity, Switch, choice, mistake};
 use faultline_kernel::text::Text;
 
-use crate::Notes;
-use crate::entry::notes;
 use crate::lock::redis_server::PERSISTENCE;
-use crate::lock::{FENCING, KEY, LEASE, WATCHDOG, with_workload};
-use crate::settings::{Quantity, Switch, choice, mistake};
 
 pub(super) const LOCK: Text = Text::new(
     "Whoever creates a key in Redis holds the lock. The key expires after its time to live, by Redis’ clock. \
@@ -132,5 +130,3 @@ pub(super) const RESULT: Switch = Switch {
 };
 
 pub(super) const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);
-
-pub(crate) const NOTES: Notes = notes!("lock/redis");

@@ -3,6 +3,12 @@
 //! The logic is in the service's `Replication`; this file adds the connections and timers. The acknowledgement that a
 //! replica sends every second is not modelled: only `WAIT` needs acknowledgements here, and it requests them.
 
+use faultline_arenas::actor::{self, Actor, Seen};
+use faultline_arenas::card::{Card, Stamp};
+use faultline_arenas::ledger::Score;
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::services::redis::replication::{
     Address, Administration, Asked, Link, Replication, Resync,
 };
@@ -12,14 +18,8 @@ use faultline_kernel::{Clock, NodeId, Rule, Span, phrase, rule, sorted};
 use litemap::LiteMap;
 
 use super::wire::{Message, Replicate, SERVERS, StreamPosition};
-use crate::actor::{self, Actor, Seen};
-use crate::card::{Card, Stamp};
-use crate::ledger::Score;
 use crate::lock::record;
 use crate::lock::redis_server::{self, Call, Expiries, Persistence, Redis, Stored, Timer, fsync};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::{Glance, Row};
 
 /// An arbitrary Unix time in milliseconds, used to compute the size of replicated commands. Only its
 /// number of digits matters, which is the same for all present-day dates.

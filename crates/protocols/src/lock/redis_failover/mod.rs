@@ -19,6 +19,18 @@ mod release;
 mod wire;
 mod words;
 
+use faultline_arenas::actor::{self, Member};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{
+    ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open,
+};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::services::redis::{Reply, Request};
 use faultline_kernel::{Rule, Span, ran};
 
@@ -26,16 +38,6 @@ use super::redis_server::{
     self, Acquire, Ask, Client, KeyLock, Persistence, is_granted, on_late_reply,
 };
 use super::timers::Timer;
-use super::{ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, Progress, WATCHDOG, open};
-use crate::actor::{self, Member};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::Law;
-use crate::lock::ledger::Fence;
-use crate::settings::{Knobs, Settings};
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role, Row};
 use member::Server;
 use monitor::Monitor;
 use release::{Unconfirmed, on_unlock_timeout, release_again};
@@ -87,12 +89,10 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         .of(&["redis-1"]),
 ])];
 
-pub(crate) use words::NOTES;
-
 /// The monitor's index among the servers.
 const MONITOR: u8 = 2;
 
-/// The `WAIT` time-out. It must be shorter than [`REPLY_TIMEOUT`](super::REPLY_TIMEOUT), or the client
+/// The `WAIT` time-out. It must be shorter than [`REPLY_TIMEOUT`](faultline_arenas::lock::REPLY_TIMEOUT), or the client
 /// would not hear the answer.
 const REPLICA_TIMEOUT: Span = Span::s(1);
 

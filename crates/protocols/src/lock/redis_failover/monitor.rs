@@ -6,14 +6,14 @@
 //! monitor does so when a client asks for the master, which makes no difference to that client. Not
 //! modelled: several Sentinels and their votes.
 
+use faultline_arenas::actor::{self, Actor, Cx, Seen};
+use faultline_arenas::card::Machine;
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, rule};
 
 use super::wire::{Message, SERVERS};
-use crate::actor::{self, Actor, Cx, Seen};
-use crate::card::Machine;
 use crate::lock::redis_server::{self, Call, Timer};
-use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Monitor {

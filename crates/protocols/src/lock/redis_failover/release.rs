@@ -1,9 +1,10 @@
 //! Retries a release that gets no reply: the client asks the monitor for the master, and releases the lock there.
 
+use faultline_arenas::lock::{Cx, Job, REPLY_TIMEOUT};
+
 use super::{FailoverLock, MONITOR, get_master};
 use crate::lock::redis_server::{Ask, Call, Message, delete_own};
 use crate::lock::timers::Timer;
-use crate::lock::{Cx, Job, REPLY_TIMEOUT};
 
 /// The maximum number of times that a client asks the monitor, before it lets the lock expire.
 const MOST_TRIES: u8 = 4;

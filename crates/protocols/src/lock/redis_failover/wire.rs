@@ -1,13 +1,13 @@
 //! The messages of replication and failover, between the servers, the monitor and the clients.
 
+use faultline_arenas::lock::labels;
+use faultline_arenas::wording::{MessageWords, Phrase, REDIS_PING, Worded, says};
 use faultline_kernel::services::redis::replication::ReplicationId;
 use faultline_kernel::services::redis::{Effect, Effects};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, Span};
 
-use crate::lock::labels;
 use crate::lock::redis_server::{Call, Stored};
-use crate::wording::{MessageWords, Phrase, REDIS_PING, Worded, says};
 
 /// The names of the initial master, the initial replica, and the monitor.
 pub(super) const SERVERS: [&str; 3] = ["redis-1", "redis-2", "monitor"];

@@ -1,12 +1,10 @@
+use faultline_arenas::assumption::Assumption;
+use faultline_arenas::lock::{FENCING, KEY, LEASE, WATCHDOG, with_workload};
+use faultline_arenas::settings::{Choice, Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
 
-use crate::Notes;
-use crate::assumption::Assumption;
-use crate::entry::notes;
 use crate::lock::redis_server::{FSYNC_ALWAYS, FSYNC_EVERYSEC, FSYNC_NO, NO_FILE, PERSISTENCE};
-use crate::lock::{FENCING, KEY, LEASE, WATCHDOG, with_workload};
-use crate::settings::{Choice, Quantity, Range, Switch, choice, mistake};
 
 pub(super) const FAILOVER: Text = Text::new(
     "The same lock, in a Redis with a replica. The master replies before the replica knows of the lock. If \
@@ -73,5 +71,3 @@ pub(super) const DOWN_AFTER: Quantity = Quantity {
     ),
     range: Range::Time { default: Span::s(5), least: Span::ms(100), most: Span::s(600) },
 };
-
-pub(crate) const NOTES: Notes = notes!("lock/redis_failover");

@@ -1,13 +1,13 @@
 //! The card of a Redis: the lock’s key and value, its lease, and the counter of fencing tokens.
 
+use faultline_arenas::actor::Seen;
+use faultline_arenas::card::{Card, Item};
+use faultline_arenas::lock::{ORDER, cards};
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::services::redis::{Key, Keyspace};
 use faultline_kernel::{Span, phrase};
 
 use super::{Redis, RedisNode, Timer, holder, lock_key};
-use crate::actor::Seen;
-use crate::card::{Card, Item};
-use crate::lock::{ORDER, cards};
-use crate::wording::Phrase;
 
 /// Shows the keys in memory, or those in the append-only file while Redis is down.
 pub(crate) fn card(redis: Option<&Redis>, node: &Seen<impl RedisNode>) -> Card {

@@ -1,15 +1,15 @@
 //! A worker's client, which acquires, renews and releases a lock that is a key in one Redis server.
 
+use faultline_arenas::Row;
+use faultline_arenas::lock::call::RELEASE;
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{Cx, IGNORED, Job, Lock, Progress, REPLY_TIMEOUT, third_of};
 use faultline_kernel::services::redis::{Reply, Request, Script};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Rule, Span, ran};
 
 use super::wire::{Ask, Call, Message, fence_key, is_held_by, lock_key};
-use crate::Row;
-use crate::lock::call::RELEASE;
-use crate::lock::ledger::Fence;
 use crate::lock::timers::Timer;
-use crate::lock::{Cx, IGNORED, Job, Lock, Progress, REPLY_TIMEOUT, third_of};
 
 pub(crate) const WAITS_FOR_REDIS: Text =
     Text::new("waits for Redis’ reply about", "在等 Redis 响应");

@@ -6,16 +6,17 @@ mod client;
 mod stored;
 mod wire;
 
+use faultline_arenas::actor::{self, Actor, Cx, Seen};
+use faultline_arenas::card::Card;
+use faultline_arenas::ledger::Score;
+use faultline_arenas::lock::{ORDER, worker_of};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::services::redis::channels::Channels;
 use faultline_kernel::services::redis::{Deadlines, Effects, Key, Keyspace, Reply, Request};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, NodeId, Rule, Span, rule};
 
-use super::{ORDER, record, worker_of};
-use crate::actor::{self, Actor, Cx, Seen};
-use crate::card::Card;
-use crate::ledger::Score;
-use crate::{Glance, Row};
+use super::record;
 pub(super) use card::card;
 pub(crate) use client::{
     Acquire, Client, KeyLock, WAITS_FOR_REDIS, delete_own, is_granted, on_late_reply,

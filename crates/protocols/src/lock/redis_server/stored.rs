@@ -3,14 +3,13 @@
 //! The append-only file is kept as the keyspace that loading it would give. `tests/fidelity/redis`
 //! compares what Redis writes and loads with a real server.
 
+use faultline_arenas::Row;
+use faultline_arenas::settings::{Choice, Settings, Switch, choice};
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::services::redis::append_only::Appendfsync;
 use faultline_kernel::services::redis::{Key, Keyspace};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, Rare, Span};
-
-use crate::Row;
-use crate::settings::{Choice, Settings, Switch, choice};
-use crate::wording::Phrase;
 
 /// Whether Redis keeps an append-only file, and when that is durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,14 +1,14 @@
 //! The messages between a client and Redis, and the server's timers.
 
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{JobId, labels, worker_letter};
+use faultline_arenas::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
 use faultline_kernel::services::redis::{Key, Reply, Request};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Span, phrase};
 
 use super::is_granted;
-use crate::ledger::PaymentId;
-use crate::lock::ledger::Fence;
-use crate::lock::{JobId, labels, worker_letter};
-use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded};
 
 /// The purpose of a client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -28,27 +28,27 @@
 
 mod words;
 
+use faultline_arenas::actor::{self, Member};
+use faultline_arenas::card::{Item, Machine};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::lock::call::RELEASE;
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{
+    ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, ORDER, Progress, event, open, third_of,
+};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::services::redis::{Bytes, Reply, Request, Script};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, NodeId, Rule, Span, ran};
 
-use super::call::RELEASE;
-use super::ledger::Fence;
 use super::redis_server::{
     self, Ask, Call, Message, Persistence, Server, hold, is_granted, lock_key,
 };
 use super::timers::Timer;
-use super::{
-    ARENA, Cx, FENCING, IGNORED, Job, LEASE, Lock, ORDER, Progress, event, open, third_of,
-};
-use crate::actor::{self, Member};
-use crate::card::{Item, Machine};
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::Law;
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role, Row};
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -85,8 +85,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     ]),
     shows("renews-until count-0", Law::EVERY_ORDER_IS_SETTLED).under(&[Fault::Drop, Fault::Drop]),
 ])];
-
-pub(crate) use words::NOTES;
 
 /// The maximum number of retries of a request: Redisson's `retryAttempts`.
 const MOST_REPEATS: u8 = 3;

@@ -1,9 +1,6 @@
+use faultline_arenas::lock::{FENCING, KEY, LEASE, with_workload};
+use faultline_arenas::settings::{Quantity, Switch, choice, mistake};
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::lock::{FENCING, KEY, LEASE, with_workload};
-use crate::settings::{Quantity, Switch, choice, mistake};
 
 pub(super) const RLOCK: Text = Text::new(
     "The lock that Java developers know as RLock. A hash in Redis says who holds it and how often, a watchdog \
@@ -71,5 +68,3 @@ pub(super) const RENEWS_UNTIL: Switch = Switch {
 };
 
 pub(super) const QUANTITIES: [Quantity; 6] = with_workload([LEASE]);
-
-pub(crate) const NOTES: Notes = notes!("lock/redisson");

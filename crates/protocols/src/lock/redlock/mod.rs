@@ -28,6 +28,14 @@
 
 mod words;
 
+use faultline_arenas::actor::{self, Member};
+use faultline_arenas::card::{Item, Machine};
+use faultline_arenas::descriptor::{Descriptor, Formation, Guarantee};
+use faultline_arenas::lock::{ARENA, Cx, IGNORED, Job, LEASE, Lock, Progress, open};
+use faultline_arenas::quorum::Count;
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::services::redis::{Reply, Request};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, NodeId, Rule, Span, ran};
@@ -36,14 +44,6 @@ use super::redis_server::{
     Ask, Call, Message, Persistence, Server, WAITS_FOR_REDIS, delete_own, lock_key, on_late_reply,
 };
 use super::timers::Timer;
-use super::{ARENA, Cx, IGNORED, Job, LEASE, Lock, Progress, open};
-use crate::actor::{self, Member};
-use crate::card::{Item, Machine};
-use crate::descriptor::{Descriptor, Formation, Guarantee};
-use crate::quorum::Count;
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Entry, Role, Row};
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -82,8 +82,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
 )
 .weaknesses(&[weakness(SpotFault::Pause(Span::s(40)), Machine::Worker, "stale lock holder")])
 .formation(Formation::Masters)];
-
-pub(crate) use words::NOTES;
 
 /// How long a client waits for the masters: the upper end of the manual's example for a lease of 10 s.
 const ROUND_TIMEOUT: Span = Span::ms(50);

@@ -1,10 +1,8 @@
+use faultline_arenas::lock::{KEY, LEASE, with_workload};
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::text::Text;
 
-use crate::Notes;
-use crate::entry::notes;
 use crate::lock::redis_server::PERSISTENCE;
-use crate::lock::{KEY, LEASE, with_workload};
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const REDLOCK: Text = Text::new(
     "Whoever gets the lock from a majority of independent masters within its lease holds it. Redlock relies \
@@ -77,5 +75,3 @@ pub(super) const MASTERS: Quantity = Quantity {
     gloss: Text::new("The number of independent masters.", "相互独立的主节点个数。"),
     range: Range::Count { default: 5, least: 3, most: 5 },
 };
-
-pub(crate) const NOTES: Notes = notes!("lock/redlock");

@@ -2,9 +2,8 @@
 
 use std::fmt;
 
+use faultline_arenas::remark::Remark;
 use faultline_kernel::{Countdown, Dated, Span, phrase};
-
-use crate::remark::Remark;
 
 pub(super) const TICK: Time = Time(Span::s(10 * 3600));
 const START: Time = Time(Span::s(10 * 3600 - 10));

@@ -1,20 +1,20 @@
 //! The database: the order, and either ShedLock's row or the table of ticks. Each statement commits by itself.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine, Slip, Stamp};
+use faultline_arenas::gateway::Submit;
+use faultline_arenas::ledger::{Cents, Claim, Claimed, Score};
+use faultline_arenas::lock::{ORDER, PRICE, cards, event};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, NodeId, Rule, Span, phrase, rule};
 
 use super::clock::{Clocked, Time};
 use super::wire::{Query, Rows, Statement};
 use super::{ENDS, TickGuard};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine, Slip, Stamp};
-use crate::gateway::Submit;
-use crate::ledger::{Cents, Claim, Claimed, Score};
-use crate::lock::{ORDER, PRICE, cards, event};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 const TICK: Text = Text::new("tick 10:00", "调度 10:00");
 

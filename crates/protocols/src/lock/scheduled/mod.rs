@@ -30,29 +30,27 @@ mod wire;
 mod words;
 mod worker;
 
+use faultline_arenas::actor::{Member, Message, System};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::event::{Verb, verbs};
+use faultline_arenas::gateway::Submit;
+use faultline_arenas::ledger::{Fact, Law, Payment, Verdict};
+use faultline_arenas::lock::bank::Bank;
+use faultline_arenas::lock::wire::ERRAND;
+use faultline_arenas::lock::workload::{WORK, WORKERS};
+use faultline_arenas::lock::{self, ORDER, event, worker_letter};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::trial::Trials;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Arena, Entry, Role};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Delivery, Link, NodeId, Span};
 
-use super::bank::Bank;
-use super::wire::ERRAND;
-use super::workload::{WORK, WORKERS};
-use super::{ORDER, event, worker_letter};
-use crate::actor::{Member, Message, System};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::event::{Verb, verbs};
-use crate::gateway::Submit;
-use crate::ledger::{Fact, Law, Payment, Verdict};
-use crate::settings::{Knobs, Settings};
-use crate::simulation::Simulation;
-use crate::trial::Trials;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Arena, Entry, Role};
 use database::Database;
 use words::{AT_LEAST, AT_MOST, BEHIND, CLOCK, GUARD, HOLD};
 use worker::Worker;
-
-pub(super) use words::NOTES;
 
 pub(super) static ENTRIES: &[Entry] = &[Entry {
     arena: &ARENA,
@@ -101,10 +99,10 @@ static ARENA: Arena = Arena {
         script: "at 0s submit order 42\n",
         all: &[],
         costs: None,
-        ..super::trials::TRIALS
+        ..lock::trials::TRIALS
     },
     sources: &["bank.rs"],
-    ..super::ARENA
+    ..lock::ARENA
 };
 
 const LAWS: [Law; 3] = [Law::AN_ORDER_IS_CHARGED_ONCE, Law::MONEY_IS_CONSERVED, A_TICK_RUNS];

@@ -1,10 +1,10 @@
 //! The messages between a worker and the database.
 
+use faultline_arenas::lock::JobId;
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::{Dated, Span, phrase};
 
 use super::clock::Time;
-use crate::lock::JobId;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// The current time in a statement: the worker's time, or `None` to use the database's clock.
 pub(super) type Now = Option<Time>;

@@ -1,11 +1,8 @@
 //! The settings of a scheduled job, and what is not modelled.
 
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "Every server fires the same job at 10:00, by its own clock. One gets a lock in the database, and the others leave the tick to it.",
@@ -127,5 +124,3 @@ pub(super) const BEHIND: Quantity = Quantity {
     gloss: Text::new("It fires that much later than the others.", "它会比别的服务器晚这么久触发。"),
     range: Range::Time { default: Span::ZERO, least: Span::ZERO, most: Span::s(600) },
 };
-
-pub(in crate::lock) const NOTES: Notes = notes!("lock/scheduled");

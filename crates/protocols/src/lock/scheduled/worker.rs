@@ -1,20 +1,20 @@
 //! A server with the job: it fires at 10:00 by its own clock, takes the lock or skips, and charges.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Stamp};
+use faultline_arenas::ledger::{Claim, Claimed, Score};
+use faultline_arenas::lock::wire::{Reply, Request};
+use faultline_arenas::lock::{JobId, ORDER, REPLY_TIMEOUT, cards, event};
+use faultline_arenas::remark::Remark;
+use faultline_arenas::simulation::StepRecord;
+use faultline_arenas::wording::{Timed, TimerWords, bank_timeout, reply_timeout};
+use faultline_arenas::{Glance, Role, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
 
 use super::clock::{Clocked, TICK};
 use super::wire::{Now, Query, Rows, Statement};
 use super::{DATABASE, FIRES, SKIPS, TickGuard};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Stamp};
-use crate::ledger::{Claim, Claimed, Score};
-use crate::lock::wire::{Reply, Request};
-use crate::lock::{JobId, ORDER, REPLY_TIMEOUT, cards, event};
-use crate::remark::Remark;
-use crate::simulation::StepRecord;
-use crate::wording::{Timed, TimerWords, bank_timeout, reply_timeout};
-use crate::{Glance, Role, Row};
 
 const BANK_TIMEOUT: Span = Span::s(10);
 /// The maximum number of times that a charge is sent, always with the same idempotency key.

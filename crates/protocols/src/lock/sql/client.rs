@@ -1,12 +1,12 @@
 //! A client's connection, and the reply that it waits for.
 
+use faultline_arenas::Row;
+use faultline_arenas::lock::Job;
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
 use faultline_sql::Statement;
 
 use super::{Ask, Connection, Cx, Message};
-use crate::Row;
-use crate::lock::Job;
 use crate::lock::timers::Timer;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

@@ -20,21 +20,23 @@ pub(crate) mod row;
 mod serving;
 mod words;
 
+use faultline_arenas::actor::{self, Member};
+use faultline_arenas::card::{Item, Machine};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::ledger::{Law, PaymentId};
+use faultline_arenas::lock::{
+    self, ARENA, IGNORED, Job, JobId, Lock, Progress, labels, released, worker_of,
+};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, ran};
 use faultline_sql::{Condition, Locking, Reply, SqlError, Statement, Value, Where};
 
 use super::timers::Timer;
-use super::{ARENA, IGNORED, Job, JobId, Lock, Progress, labels, released, worker_of};
-use crate::actor::{self, Member};
-use crate::card::{Item, Machine};
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::ledger::{Law, PaymentId};
-use crate::settings::{Knobs, Settings};
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Worded, says};
-use crate::{Entry, Role, Row};
 use client::{Client, ask, tell};
 use optimistic::OptimisticVersion;
 use pessimistic::PessimisticLock;
@@ -121,9 +123,7 @@ const CROSSING_LOCKS: &str = "at 0s submit order 42
 when database grants cut worker-a -> database 2s
 play until 3s";
 
-pub(crate) use words::NOTES;
-
-type Cx<'a, 'w> = super::Cx<'a, 'w, DatabaseLock>;
+type Cx<'a, 'w> = lock::Cx<'a, 'w, DatabaseLock>;
 
 #[derive(Clone, Debug)]
 enum DatabaseLock {
@@ -138,7 +138,7 @@ fn open(settings: &Settings, lock: DatabaseLock) -> Simulation {
         DatabaseLock::Pessimistic(lock) => lock.server(),
         DatabaseLock::Optimistic(_) => optimistic::server(),
     };
-    super::open(settings, lock, [Member::new("database", Role::Server, database)])
+    lock::open(settings, lock, [Member::new("database", Role::Server, database)])
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -254,7 +254,7 @@ fn short_request(ask: Ask, statement: &Statement) -> Phrase {
         (_, Statement::SetLockTimeout(_)) => Text::new("set time-out", "设置超时"),
         (_, Statement::Commit) => Text::new("COMMIT", "COMMIT"),
         (_, Statement::Rollback) => Text::new("ROLLBACK", "ROLLBACK"),
-        (_, Statement::Select(_, row, Locking::ForUpdate)) if *row == lock_row(super::ORDER) => {
+        (_, Statement::Select(_, row, Locking::ForUpdate)) if *row == lock_row(lock::ORDER) => {
             Text::new("lock order?", "锁订单行")
         }
         (_, Statement::Select(.., Locking::ForUpdate)) => Text::new("lock alice?", "锁 alice 行"),

@@ -19,15 +19,15 @@
 //! There is one database without replicas. After two seconds without a reply a client gives up its try
 //! and opens a new connection.
 
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{Job, ORDER, Progress, REPLY_TIMEOUT, WORKLOAD};
+use faultline_arenas::settings::{Quantity, Settings, Switch, choice, mistake};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, ran};
 use faultline_sql::{Change, Condition, Database, Locking, Reply, Statement, Table, Value};
 
 use super::{Ask, Client, Cx, Limits, Server, ask, lock_name, lock_row, tell};
-use crate::lock::ledger::Fence;
 use crate::lock::timers::Timer;
-use crate::lock::{Job, ORDER, Progress, REPLY_TIMEOUT, WORKLOAD};
-use crate::settings::{Quantity, Settings, Switch, choice, mistake};
 
 pub(crate) const QUANTITIES: [Quantity; 5] = WORKLOAD;
 

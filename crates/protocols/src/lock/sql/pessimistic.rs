@@ -28,6 +28,10 @@
 //! A number from the sequence is durable at once. PostgreSQL promises that only at commit (9.17,
 //! Caution), so a real client should draw it over a second connection.
 
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{Job, ORDER, Progress, REPLY_TIMEOUT, with_workload};
+use faultline_arenas::settings::{Quantity, Range, Settings, Switch, choice, mistake};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, ran};
 use faultline_sql::{
@@ -35,11 +39,7 @@ use faultline_sql::{
 };
 
 use super::{Ask, Client, Cx, Limits, Server, ask, lock_name, lock_row, tell};
-use crate::ledger::PaymentId;
-use crate::lock::ledger::Fence;
 use crate::lock::timers::Timer;
-use crate::lock::{Job, ORDER, Progress, REPLY_TIMEOUT, with_workload};
-use crate::settings::{Quantity, Range, Settings, Switch, choice, mistake};
 
 const CUSTOMER: &str = "alice";
 

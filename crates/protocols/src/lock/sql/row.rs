@@ -27,19 +27,19 @@
 //! whether it has microseconds. There is one database without replicas. After two seconds without a reply
 //! a client assumes that it has no lock and opens a new connection.
 
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{
+    FENCING, IGNORED, Job, KEY, LEASE, ORDER, Progress, REPLY_TIMEOUT, WATCHDOG, event,
+    longest_hold, third_of, with_workload,
+};
+use faultline_arenas::settings::{Quantity, Settings, Switch, choice, mistake};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, ran};
 use faultline_sql::{Change, Condition, Database, Locking, Reply, Statement, Table, Value, Where};
 
 use super::{Ask, Client, Cx, Limits, Server, ask, lock_name, lock_row, tell};
-use crate::ledger::PaymentId;
-use crate::lock::ledger::Fence;
 use crate::lock::timers::Timer;
-use crate::lock::{
-    FENCING, IGNORED, Job, KEY, LEASE, ORDER, Progress, REPLY_TIMEOUT, WATCHDOG, event,
-    longest_hold, third_of, with_workload,
-};
-use crate::settings::{Quantity, Settings, Switch, choice, mistake};
 
 /// What a worker does about a row whose owner may be dead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,17 +1,18 @@
 //! The database server as a node of the arena. It writes its log before it answers.
 
+use faultline_arenas::actor::{self, Actor, Seen};
+use faultline_arenas::card::{Card, Item, LockState, Machine, Slip, Stamp};
+use faultline_arenas::ledger::Score;
+use faultline_arenas::lock::{JobId, ORDER, cards};
+use faultline_arenas::wording::{Timed, TimerWords, idle_in_transaction};
+use faultline_arenas::{Glance, Role, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
 use faultline_sql::{Database, Replies, Session, SqlError, Statement, Value, Waits};
 use litemap::LiteMap;
 
 use super::{Ask, Connection, Message, PessimisticLock, marked};
-use crate::actor::{self, Actor, Seen};
-use crate::card::{Card, Item, LockState, Machine, Slip, Stamp};
-use crate::ledger::Score;
-use crate::lock::{JobId, ORDER, cards, record};
-use crate::wording::{Timed, TimerWords, idle_in_transaction};
-use crate::{Glance, Role, Row};
+use crate::lock::record;
 
 /// PostgreSQL's default `deadlock_timeout`: how long a session waits for a lock before it checks for a deadlock.
 const DEADLOCK_TIMEOUT: Span = Span::s(1);

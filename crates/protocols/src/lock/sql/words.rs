@@ -1,8 +1,5 @@
 use faultline_kernel::text::Text;
 
-use crate::Notes;
-use crate::entry::notes;
-
 pub(super) const ROW: Text = Text::new(
     "Whoever inserts a row with the lock’s name holds the lock; the primary key allows only one. A \
      row does not know whether its owner is still alive.",
@@ -21,5 +18,3 @@ pub(super) const OPTIMISTIC: Text = Text::new(
      the second writer finds out.",
     "谁也不用等锁。只有版本号仍是读到的那个，写入才成功，所以后写的一方会发现冲突。",
 );
-
-pub(crate) const NOTES: Notes = notes!("lock/sql");

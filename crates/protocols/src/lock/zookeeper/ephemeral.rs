@@ -9,6 +9,9 @@
 //!   session deletes only the client's own nodes.
 //! - `fencing: off` trusts that a worker which created the node still has it when it charges.
 
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{FENCING, Job, KEY, Progress};
+use faultline_arenas::settings::{Knobs, Settings, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::services::zookeeper::{Code, CreateMode, Op, Path, Reply};
 use faultline_kernel::text::Text;
@@ -16,9 +19,6 @@ use faultline_kernel::text::Text;
 use super::session::{Client, RecipeStep, created};
 use super::words::QUANTITIES;
 use super::{Cx, ZnodeRecipe, ZooKeeperLock, lock_path, timeout};
-use crate::lock::ledger::Fence;
-use crate::lock::{FENCING, Job, KEY, Progress};
-use crate::settings::{Knobs, Settings, Switch, choice, mistake};
 
 pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &QUANTITIES };
 

@@ -35,21 +35,21 @@ pub(crate) mod serving;
 pub(crate) mod session;
 mod words;
 
+use faultline_arenas::actor::{self, Member};
+use faultline_arenas::card::Machine;
+use faultline_arenas::connection::{self, Ticket};
+use faultline_arenas::descriptor::{Descriptor, Formation, Guarantee};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::lock::{self, ARENA, IGNORED, Job, Lock, ORDER, Progress, labels, released};
+use faultline_arenas::settings::Settings;
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, PING, Phrase, Timed, TimerWords, Worded, says};
+use faultline_arenas::{Entry, Role, Row};
 use faultline_kernel::services::zookeeper::{Done, Op, Path, Reply, Request, ToClient, ToServer};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, Rule, Span, phrase, ran};
 
-use super::{ARENA, IGNORED, Job, Lock, ORDER, Progress, labels, released};
-use crate::actor::{self, Member};
-use crate::card::Machine;
-use crate::connection::{self, Ticket};
-use crate::descriptor::{Descriptor, Formation, Guarantee};
-use crate::ledger::PaymentId;
-use crate::settings::Settings;
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, PING, Phrase, Timed, TimerWords, Worded, says};
-use crate::{Entry, Role, Row};
 use ephemeral::Ephemeral;
 use sequential::Sequential;
 use serving::{TIMEOUTS_MS, ZooKeeper};
@@ -105,8 +105,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[
     ]),
 ];
 
-pub(crate) use words::NOTES;
-
 /// Returns the session time-out, clamped to the range that the server grants.
 fn timeout(settings: &Settings) -> Span {
     let [least, most] = [TIMEOUTS_MS.start(), TIMEOUTS_MS.end()].map(|ms| Span::ms((*ms).into()));
@@ -114,7 +112,7 @@ fn timeout(settings: &Settings) -> Span {
 }
 
 fn open(settings: &Settings, lock: ZooKeeperLock, folders: Vec<Path>) -> Simulation {
-    super::open(settings, lock, [Member::new("zookeeper", Role::Server, ZooKeeper { folders })])
+    lock::open(settings, lock, [Member::new("zookeeper", Role::Server, ZooKeeper { folders })])
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -268,7 +266,7 @@ impl Timed for Timer {
     }
 }
 
-type Cx<'a, 'w> = super::Cx<'a, 'w, ZooKeeperLock>;
+type Cx<'a, 'w> = lock::Cx<'a, 'w, ZooKeeperLock>;
 
 fn lock_path(order: PaymentId) -> Path {
     format!("/locks/order-{order}").into()

@@ -19,6 +19,9 @@
 //! `watch: parent` is correct but wasteful: every node that is deleted wakes all waiting workers, and
 //! each lists the folder again. This is why the recipe watches only the predecessor.
 
+use faultline_arenas::lock::ledger::Fence;
+use faultline_arenas::lock::{FENCING, IGNORED, Job, KEY, Progress, event};
+use faultline_arenas::settings::{Knobs, Settings, Switch, choice, mistake};
 use faultline_kernel::services::zookeeper::{
     Code, CreateMode, Op, Path, Reply, Request, SetWatches,
 };
@@ -29,9 +32,6 @@ use super::serving::sequence;
 use super::session::{Client, RecipeStep, created};
 use super::words::QUANTITIES;
 use super::{Cx, ZnodeRecipe, ZooKeeperLock, lock_path, timeout};
-use crate::lock::ledger::Fence;
-use crate::lock::{FENCING, IGNORED, Job, KEY, Progress, event};
-use crate::settings::{Knobs, Settings, Switch, choice, mistake};
 
 pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &QUANTITIES };
 

@@ -2,6 +2,13 @@
 
 use std::ops::RangeInclusive;
 
+use faultline_arenas::actor::{self, Actor, Seen};
+use faultline_arenas::card::{Card, RecordKind, Stamp, StateBar};
+use faultline_arenas::connection::{self, Ticket};
+use faultline_arenas::ledger::Score;
+use faultline_arenas::lock::{ORDER, cards, worker_of};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::services::zookeeper::{
     ConnectionId, Path, Request, Server, SessionId, State, Timeouts, ToClient, ToServer, Txn, Zxid,
 };
@@ -9,13 +16,7 @@ use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
 
 use super::{Message, lock_path};
-use crate::actor::{self, Actor, Seen};
-use crate::card::{Card, RecordKind, Stamp, StateBar};
-use crate::connection::{self, Ticket};
-use crate::ledger::Score;
-use crate::lock::{ORDER, cards, record, worker_of};
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
+use crate::lock::record;
 
 /// The range of session time-outs that the server grants: 2 to 20 ticks of 2 s.
 pub(super) const TIMEOUTS_MS: RangeInclusive<u32> = 4_000..=40_000;

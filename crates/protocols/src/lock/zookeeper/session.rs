@@ -1,5 +1,8 @@
 //! The client's side of a session: connect, ping, reconnect.
 
+use faultline_arenas::Row;
+use faultline_arenas::connection::{self, Connection, Numbering, Ticket};
+use faultline_arenas::lock::{IGNORED, Job, Progress};
 use faultline_kernel::services::zookeeper::{
     Code, Done, Op, Path, Reply, Request, SessionId, Stat, ToClient, ToServer, Zxid,
 };
@@ -7,9 +10,6 @@ use faultline_kernel::text::Text;
 use faultline_kernel::{Rule, Span, ran};
 
 use super::{Cx, Message, Timer, ZnodeRecipe, ZooKeeperLock};
-use crate::Row;
-use crate::connection::{self, Connection, Numbering, Ticket};
-use crate::lock::{IGNORED, Job, Progress};
 
 const RECONNECT: Span = Span::s(1);
 

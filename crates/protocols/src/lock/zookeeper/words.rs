@@ -1,10 +1,7 @@
+use faultline_arenas::lock::with_workload;
+use faultline_arenas::settings::{Quantity, Range};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::lock::with_workload;
-use crate::settings::{Quantity, Range};
 
 pub(super) const EPHEMERAL: Text = Text::new(
     "Whoever creates a node in ZooKeeper holds the lock; the node disappears with its creator’s \
@@ -34,5 +31,3 @@ pub(super) const SESSION_TIMEOUT: Quantity = Quantity {
     ),
     range: Range::Time { default: Span::s(30), least: Span::s(1), most: Span::s(600) },
 };
-
-pub(crate) const NOTES: Notes = notes!("lock/zookeeper");

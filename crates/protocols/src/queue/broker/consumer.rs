@@ -1,16 +1,17 @@
 //! A worker's side of the broker.
 
+use faultline_arenas::actor::Message;
+use faultline_arenas::card::Item;
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::worker::{Context, Feed, Heard, IGNORED};
+use faultline_arenas::queue::{QUEUE, Workload, event};
+use faultline_arenas::wording::{Timed, TimerWords};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, NodeId, Offset, Rule, Span, ran};
 
+use super::super::cards;
 use super::super::keepalive::{Blocking, Keepalive, Segment, Silence};
-use super::super::worker::{Context, Feed, Heard, IGNORED};
-use super::super::{QUEUE, Workload, cards, event};
 use super::{Delivery, Say};
-use crate::actor::Message;
-use crate::card::Item;
-use crate::ledger::PaymentId;
-use crate::wording::{Timed, TimerWords};
 
 /// The period of kombu's check for overdue tasks: it calls `restore_visible` every 10 s, and every tenth call checks.
 const LOOKS_EVERY: Span = Span::s(100);

@@ -37,22 +37,22 @@ mod consumer;
 mod server;
 mod words;
 
+use faultline_arenas::actor::{Member, Message};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::dialect::Dialect;
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload, event, short};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::waste::{EventLog, Waste};
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, Offset, Span, phrase};
 
 use super::redis::REDIS_KEEPS_ALL;
-use super::{ARENA, Errand, KEYED, Nodes, WORKLOAD, Workload, event, short};
-use crate::actor::{Member, Message};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::dialect::Dialect;
-use crate::ledger::PaymentId;
-use crate::settings::{Knobs, Settings};
-use crate::simulation::Simulation;
-use crate::waste::{EventLog, Waste};
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Worded, says};
-use crate::{Entry, Role};
 use consumer::{Acknowledge, Consumer};
 use server::Broker;
 
@@ -142,8 +142,6 @@ fn idle_worker(log: &EventLog<'_>) -> Option<Waste> {
         }
     })
 }
-
-pub(crate) use words::NOTES;
 
 fn open(settings: &Settings, keyed: bool, consumer: Consumer) -> Simulation {
     let Consumer { workload, visibility, notes_tasks, .. } = consumer;

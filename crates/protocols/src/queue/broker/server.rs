@@ -1,16 +1,17 @@
 //! The broker: tasks that wait, and tasks that are not acknowledged yet.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::Card;
+use faultline_arenas::ledger::{PaymentId, Score};
+use faultline_arenas::queue::{AMOUNT, Workload, event, in_hand};
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, Deadline, Jump, NodeId, Offset, Rate, Rule, Span, rule};
 
+use super::super::cards;
 use super::super::keepalive::{announce_restart, answer_probe};
-use super::super::{AMOUNT, Workload, cards, event, in_hand};
 use super::consumer::LOOKS_AT_LEAST_EVERY;
 use super::{Delivery, Say};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::Card;
-use crate::ledger::{PaymentId, Score};
-use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Broker {

@@ -1,10 +1,7 @@
+use faultline_arenas::queue::WORKLOAD;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::queue::WORKLOAD;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const CELERY: Text = Text::new(
     "The broker hands out tasks and waits for acknowledgements. What is not acknowledged within the visibility time-out \
@@ -105,5 +102,3 @@ pub(super) const PREFETCH: Quantity = Quantity {
     ),
     range: Range::Count { default: 4, least: 1, most: 9 },
 };
-
-pub(crate) const NOTES: Notes = notes!("queue/broker");

@@ -20,22 +20,22 @@
 mod server;
 mod words;
 
+use faultline_arenas::actor::{Member, Message};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::worker::{Context, Feed, Heard, IGNORED, Token};
+use faultline_arenas::queue::{ARENA, Errand, KEYED, Nodes, QUEUE, Workload, short};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, says};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, ran, rule};
 
 use super::keepalive::{Blocking, Keepalive, Silence};
 use super::redis::REDIS_KEEPS_ALL;
-use super::worker::{Context, Feed, Heard, IGNORED, Token};
-use super::{ARENA, Errand, KEYED, Nodes, QUEUE, Workload, short};
-use crate::actor::{Member, Message};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::ledger::PaymentId;
-use crate::settings::{Knobs, Settings};
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Timed, TimerWords, Worded, says};
-use crate::{Entry, Role};
 use server::Queue;
 
 pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
@@ -56,8 +56,6 @@ pub(crate) static ENTRIES: &[Entry] = &[Entry {
     sources: &["bullmq/mod.rs", "bullmq/server.rs"],
     open,
 }];
-
-pub(crate) use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {
     let lock = settings.time_of(&words::LOCK);

@@ -1,16 +1,17 @@
 //! The queue: BullMQ's scripts on its lists and sets in Redis. Each script runs as one atomic step.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Slip, Stamp};
+use faultline_arenas::ledger::{PaymentId, Score, Settlement};
+use faultline_arenas::queue::{AMOUNT, Workload, event, in_hand, short};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Clock, Countdown, Dated, NodeId, Rule, Span, rule};
 
+use super::super::cards;
 use super::super::keepalive::{announce_restart, answer_probe};
-use super::super::{AMOUNT, Workload, cards, event, in_hand, short};
 use super::{Say, Token};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Slip, Stamp};
-use crate::ledger::{PaymentId, Score, Settlement};
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Queue {

@@ -1,10 +1,7 @@
+use faultline_arenas::queue::WORKLOAD;
+use faultline_arenas::settings::{Quantity, Range};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::queue::WORKLOAD;
-use crate::settings::{Quantity, Range};
 
 pub(super) const LOCKED_JOBS: Text = Text::new(
     "A worker locks its job and renews the lock while it works. A job without a lock has stalled: another worker gets \
@@ -46,5 +43,3 @@ pub(super) const STALLS: Quantity = Quantity {
     ),
     range: Range::Count { default: 1, least: 0, most: 9 },
 };
-
-pub(crate) const NOTES: Notes = notes!("queue/bullmq");

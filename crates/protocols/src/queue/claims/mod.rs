@@ -26,22 +26,22 @@ mod server;
 mod wire;
 mod words;
 
+use faultline_arenas::actor::{Member, Message};
+use faultline_arenas::card::{Item, Machine};
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::{Law, PaymentId};
+use faultline_arenas::queue::worker::{Context, Feed, Heard, IGNORED, Token};
+use faultline_arenas::queue::{ARENA, Errand, Nodes, QUEUE, Workload};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Offset, Rule, Span, ran};
 
 use super::polling::{Misses, PATIENCE, POLL, Wait};
-use super::worker::{Context, Feed, Heard, IGNORED, Token};
-use super::{ARENA, Errand, Nodes, QUEUE, Workload};
-use crate::actor::{Member, Message};
-use crate::card::{Item, Machine};
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::{Law, PaymentId};
-use crate::settings::{Knobs, Settings};
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{Timed, TimerWords};
-use crate::{Entry, Role};
 use server::Server;
 use wire::{Answer, Lease, Outcome, Statement};
 
@@ -69,8 +69,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
         .of(&["worker-a", "worker-b"]),
     shows("heartbeat off", Law::A_TOP_UP_IS_CREDITED_ONCE).with(&["end unconditional", "work 40s"]),
 ])];
-
-pub(crate) use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {
     let uses_worker_clock = settings.is_at(&words::CLOCK, "worker");

@@ -1,16 +1,17 @@
 //! The bank's database as a node: jobs with their claims, and accounts.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine, Slip};
+use faultline_arenas::ledger::{PaymentId, Score};
+use faultline_arenas::queue::bank::Accounts;
+use faultline_arenas::queue::worker::Token;
+use faultline_arenas::queue::{AMOUNT, Workload, event, in_hand};
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Countdown, Dated, Deadline, Jump, NodeId, Rate, Rule, Span, rule};
 
-use super::super::bank::Accounts;
-use super::super::worker::Token;
-use super::super::{AMOUNT, Workload, cards, event, in_hand};
+use super::super::cards;
 use super::wire::{Answer, Lease, Outcome, Statement};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine, Slip};
-use crate::ledger::{PaymentId, Score};
-use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Server {

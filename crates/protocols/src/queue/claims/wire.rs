@@ -2,13 +2,12 @@
 
 use std::fmt;
 
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::worker::Token;
+use faultline_arenas::queue::{AMOUNT, bank, short};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, Deadline, Offset, Span};
-
-use super::super::worker::Token;
-use super::super::{AMOUNT, bank, short};
-use crate::ledger::PaymentId;
-use crate::wording::{MessageWords, Phrase, Worded, says};
 
 /// A request to the database. Each runs as one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,10 +1,7 @@
+use faultline_arenas::queue::WORKLOAD;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::queue::WORKLOAD;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const CLAIMS: Text = Text::new(
     "Jobs are rows that say who has claimed them, and until when. A worker claims one in a short transaction, and works \
@@ -110,5 +107,3 @@ pub(super) const LEASE: Quantity = Quantity {
     ),
     range: Range::Time { default: Span::s(30), least: Span::s(1), most: Span::s(86_400) },
 };
-
-pub(crate) const NOTES: Notes = notes!("queue/claims");

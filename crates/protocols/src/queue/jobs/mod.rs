@@ -22,23 +22,23 @@
 mod server;
 mod words;
 
+use faultline_arenas::actor::{Member, Message};
+use faultline_arenas::card::Machine;
+use faultline_arenas::connection::{self, Connection, Numbering, Starts};
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::worker::{Context, Feed, Heard, IGNORED};
+use faultline_arenas::queue::{AMOUNT, ARENA, Errand, Nodes, QUEUE, Workload, bank, short};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded, says};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, ran};
 use faultline_sql::{Change, Condition, Isolation, Locking, Reply, SqlError, Statement, Value};
 
 use super::polling::{Misses, PATIENCE, POLL, Wait};
-use super::worker::{Context, Feed, Heard, IGNORED};
-use super::{AMOUNT, ARENA, Errand, Nodes, QUEUE, Workload, bank, short};
-use crate::actor::{Member, Message};
-use crate::card::Machine;
-use crate::connection::{self, Connection, Numbering, Starts};
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::ledger::PaymentId;
-use crate::settings::{Knobs, Settings};
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, weakness};
-use crate::wording::{MessageWords, Phrase, Worded, says};
-use crate::{Entry, Role};
 use server::Server;
 
 pub(crate) static ENTRIES: &[Entry] = &[Entry {
@@ -62,8 +62,6 @@ pub(super) static DESCRIPTORS: &[Descriptor] = &[Descriptor::of(
     Machine::Worker,
     "side effect outside the transaction",
 )])];
-
-pub(crate) use words::NOTES;
 
 fn open(settings: &Settings) -> Simulation {
     let server =

@@ -1,18 +1,19 @@
 //! The bank's database as a node: jobs and accounts.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Machine};
+use faultline_arenas::connection::{self, Ticket};
+use faultline_arenas::ledger::{PaymentId, Score};
+use faultline_arenas::queue::bank::{self, Accounts};
+use faultline_arenas::queue::{AMOUNT, Workload, event, in_hand};
+use faultline_arenas::wording::{self, Phrase, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, phrase, rule};
 use faultline_sql::{Database, Reply, Session, Statement, Table, Value, Waits};
 
-use super::super::bank::{self, Accounts};
-use super::super::{AMOUNT, Workload, cards, event, in_hand};
+use super::super::cards;
 use super::{Line, Say};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Machine};
-use crate::connection::{self, Ticket};
-use crate::ledger::{PaymentId, Score};
-use crate::wording::{self, Phrase, TimerWords};
-use crate::{Glance, Row};
 
 const JOB: Text = Text::new("job {}", "任务 {}");
 

@@ -1,10 +1,7 @@
+use faultline_arenas::queue::WORKLOAD;
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::queue::WORKLOAD;
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const JOBS: Text = Text::new(
     "Jobs are rows. A worker locks the first free one with FOR UPDATE SKIP LOCKED, and keeps its transaction open while \
@@ -59,5 +56,3 @@ pub(super) const IDLE_TIMEOUT: Quantity = Quantity {
     ),
     range: Range::Time { default: Span::s(60), least: Span::ZERO, most: Span::s(86_400) },
 };
-
-pub(crate) const NOTES: Notes = notes!("queue/jobs");

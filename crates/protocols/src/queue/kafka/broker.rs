@@ -1,17 +1,17 @@
 //! The broker: the partition's log, and the coordinator of its group.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::ledger::{PaymentId, Score};
+use faultline_arenas::queue::worker::Token;
+use faultline_arenas::queue::{AMOUNT, Workload, in_hand, short};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, rule};
 
 use super::wire::{KafkaMessage, Membership, RecordOffset};
 use super::words::{ASSIGNS, COMMITS, EXPIRES, REFUSES};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Item, Slip, Stamp};
-use crate::ledger::{PaymentId, Score};
-use crate::queue::worker::Token;
-use crate::queue::{AMOUNT, Workload, in_hand, short};
-use crate::wording::{Phrase, Timed, TimerWords};
-use crate::{Glance, Row};
 
 const OWNER: Text = Text::new("owner", "分区归属");
 /// The number of records that the broker's card shows, around the committed offset.

@@ -3,17 +3,18 @@
 //! A record is delivered again if its consumer drops out of the group before its commit is stored: the next owner of
 //! the partition starts at the old offset. The comments marked "Redelivery", here and in `broker.rs`, show the steps.
 
+use faultline_arenas::actor::Message;
+use faultline_arenas::card::{Card, Item, Slip, Stamp};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::worker::{self, Feed, Heard, IGNORED, Token};
+use faultline_arenas::queue::{FIRST_WORKER, QUEUE};
+use faultline_arenas::wording::{Phrase, Timed, TimerWords};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, phrase};
 
 use super::wire::{KafkaMessage, Membership, RecordOffset};
 use super::words::LEAVES;
-use crate::actor::Message;
-use crate::card::{Card, Item, Slip, Stamp};
-use crate::ledger::PaymentId;
-use crate::queue::worker::{self, Feed, Heard, IGNORED, Token};
-use crate::queue::{FIRST_WORKER, QUEUE, cards};
-use crate::wording::{Phrase, Timed, TimerWords};
+use crate::queue::cards;
 
 /// librdkafka's default for `auto.commit.interval.ms`.
 const AUTO_COMMIT_INTERVAL: Span = Span::s(5);

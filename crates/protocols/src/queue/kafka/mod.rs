@@ -39,21 +39,20 @@ mod consumer;
 mod wire;
 mod words;
 
+use faultline_arenas::actor::{Member, Message};
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee, shows};
+use faultline_arenas::fault::Fault;
+use faultline_arenas::ledger::Law;
+use faultline_arenas::queue::{self, Errand, KEYED, Nodes, WORKLOAD, Workload, event};
+use faultline_arenas::settings::Knobs;
+use faultline_arenas::weakness::{SpotFault, weakness};
+use faultline_arenas::{Arena, Entry, Role};
 use faultline_kernel::Span;
 
-use super::{Errand, KEYED, Nodes, WORKLOAD, Workload, event};
-use crate::actor::{Member, Message};
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee, shows};
-use crate::fault::Fault;
-use crate::ledger::Law;
-use crate::settings::Knobs;
-use crate::weakness::{SpotFault, weakness};
-use crate::{Arena, Entry, Role};
 use broker::KafkaBroker;
 use consumer::{CommitMode, KafkaConsumer};
 use wire::KafkaMessage;
-pub(super) use words::NOTES;
 use words::{BATCH, COMMIT, POLL_INTERVAL, SESSION_TIMEOUT, VERBS};
 
 pub(super) static ENTRIES: &[Entry] = &[Entry {
@@ -131,5 +130,5 @@ static ARENA: Arena = Arena {
         VERBS[3],
         VERBS[4],
     ],
-    ..super::ARENA
+    ..queue::ARENA
 };

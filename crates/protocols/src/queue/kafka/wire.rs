@@ -1,11 +1,10 @@
 //! The requests of producer and consumers, and the broker's replies.
 
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::short;
+use faultline_arenas::queue::worker::Token;
+use faultline_arenas::wording::{HEARTBEAT, MessageWords, Phrase, Worded, says};
 use faultline_kernel::{Dated, phrase};
-
-use crate::ledger::PaymentId;
-use crate::queue::short;
-use crate::queue::worker::Token;
-use crate::wording::{HEARTBEAT, MessageWords, Phrase, Worded, says};
 
 /// A record's place in the log, from 0.
 pub(super) type RecordOffset = u32;

@@ -1,19 +1,14 @@
 //! The settings and events of a consumer group.
 
+use faultline_arenas::event::{Verb, verbs};
+use faultline_arenas::settings::{Quantity, Range, Switch, choice, mistake};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::event::{Verb, verbs};
-use crate::settings::{Quantity, Range, Switch, choice, mistake};
 
 pub(super) const GLOSS: Text = Text::new(
     "One worker owns the partition, and commits how far it has come. If it is silent or too slow, another starts again from there.",
     "分区同一时刻只归一个 worker，由它提交消费位点。它失联或太慢时，另一个就从这个位点重新开始。",
 );
-
-pub(in crate::queue) const NOTES: Notes = notes!("queue/kafka");
 
 pub(super) const COMMIT: Switch = Switch {
     name: "commit",

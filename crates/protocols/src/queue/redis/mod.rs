@@ -15,23 +15,23 @@ mod reaper;
 mod server;
 mod words;
 
+use faultline_arenas::actor::{Member, Message};
+use faultline_arenas::assumption::Assumption;
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::worker::{Context, Feed, Heard, IGNORED};
+use faultline_arenas::queue::{ARENA, Errand, KEYED, Nodes, QUEUE, WORKLOAD, Workload, short};
+use faultline_arenas::settings::{Knobs, Settings};
+use faultline_arenas::simulation::Simulation;
+use faultline_arenas::weakness::{SpotFault, Weakness, weakness};
+use faultline_arenas::wording::{MessageWords, Phrase, Worded};
+use faultline_arenas::{Entry, Role};
 use faultline_kernel::services::redis::{Bytes, Reply, Request};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, NodeId, Rule, Span, phrase, ran};
 
 use super::keepalive::{Blocking, Keepalive, Silence};
-use super::worker::{Context, Feed, Heard, IGNORED};
-use super::{ARENA, Errand, KEYED, Nodes, QUEUE, WORKLOAD, Workload, short};
-use crate::actor::{Member, Message};
-use crate::assumption::Assumption;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::ledger::PaymentId;
-use crate::settings::{Knobs, Settings};
-use crate::simulation::Simulation;
-use crate::weakness::{SpotFault, Weakness, weakness};
-use crate::wording::{MessageWords, Phrase, Worded};
-use crate::{Entry, Role};
 use reaper::Reaper;
 use server::Server;
 
@@ -88,8 +88,6 @@ pub(crate) static ENTRIES: &[Entry] = &[
         open: |settings| open(settings, true, settings.is_at(&KEYED, "keyed")),
     },
 ];
-
-pub(crate) use words::NOTES;
 
 const WAITING: &str = "topups";
 const WORKING: &str = "working";

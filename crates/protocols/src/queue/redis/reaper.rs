@@ -3,17 +3,18 @@
 //! A list does not record when a task was added. So the reaper reads the working list periodically, and requeues each
 //! task that it saw the previous time too.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::{Card, Machine};
+use faultline_arenas::ledger::PaymentId;
+use faultline_arenas::queue::{QUEUE, event};
+use faultline_arenas::wording::{Timed, TimerWords};
+use faultline_arenas::{Glance, Row};
 use faultline_kernel::services::redis::{Reply, Request};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, Span, rule};
 
-use super::super::{QUEUE, cards, event};
+use super::super::cards;
 use super::{Say, WORKING, push, remove, task};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::{Card, Machine};
-use crate::ledger::PaymentId;
-use crate::wording::{Timed, TimerWords};
-use crate::{Glance, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reaper {

@@ -1,17 +1,18 @@
 //! Redis as a node. At the start of a run all workers wait at the empty list.
 
+use faultline_arenas::actor::{Actor, Cx, Message, Seen};
+use faultline_arenas::card::Card;
+use faultline_arenas::ledger::Score;
+use faultline_arenas::queue::{AMOUNT, Workload, in_hand};
+use faultline_arenas::{Glance, Never, Row};
 use faultline_kernel::services::redis::waiting::Waiting;
 use faultline_kernel::services::redis::{Calendar, Keyspace, Request};
 use faultline_kernel::text::Text;
 use faultline_kernel::{NodeId, Rule, rule};
 
+use super::super::cards;
 use super::super::keepalive::{announce_restart, answer_probe};
-use super::super::{AMOUNT, Workload, cards, in_hand};
 use super::{Asked, Lists, Say, WAITING, WORKING, task};
-use crate::actor::{Actor, Cx, Message, Seen};
-use crate::card::Card;
-use crate::ledger::Score;
-use crate::{Glance, Never, Row};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Server {

@@ -1,10 +1,7 @@
+use faultline_arenas::queue::WORKLOAD;
+use faultline_arenas::settings::{Quantity, Range};
 use faultline_kernel::Span;
 use faultline_kernel::text::Text;
-
-use crate::Notes;
-use crate::entry::notes;
-use crate::queue::WORKLOAD;
-use crate::settings::{Quantity, Range};
 
 pub(super) const LIST: Text = Text::new(
     "Workers pop tasks from a list with BRPOP, as in Sidekiq. What a worker has popped is nowhere else: if it dies, the task is lost.",
@@ -31,5 +28,3 @@ pub(super) const DEAD_AFTER: Quantity = Quantity {
     ),
     range: Range::Time { default: Span::s(30), least: Span::ms(100), most: Span::s(7_200) },
 };
-
-pub(crate) const NOTES: Notes = notes!("queue/redis");

@@ -2,24 +2,22 @@
 //!
 //! `tests/data/sql/truth.tsv` records how ten of them end on PostgreSQL 15.18 and MySQL 8.4.2, in every interleaving.
 
+use faultline_arenas::Entry;
+use faultline_arenas::assumption::Assumption;
+use faultline_arenas::card::Machine;
+use faultline_arenas::descriptor::{Descriptor, Guarantee};
+use faultline_arenas::dialect::Dialect;
+use faultline_arenas::ledger::{Cents, Law};
+use faultline_arenas::program::Language;
+use faultline_arenas::wallet::books::{Books, Sum};
+use faultline_arenas::wallet::text_of;
+use faultline_arenas::wallet::words::{KNOBS, LOCKING_KNOBS, OWN_KNOBS};
+use faultline_arenas::wallet::{self, ARENA, open, own};
+use faultline_arenas::waste::{EventLog, Waste};
+use faultline_arenas::weakness::{SpotFault, Weakness, weakness};
 use faultline_kernel::text::Text;
 
-use super::books::{Books, Sum};
-use super::source::FILES;
-use super::words::{KNOBS, LOCKING_KNOBS, OWN_KNOBS};
-use super::{ARENA, open, own, refunds};
-use crate::assumption::Assumption;
-use crate::card::Machine;
-use crate::descriptor::{Descriptor, Guarantee};
-use crate::dialect::Dialect;
-use crate::ledger::{Cents, Law};
-use crate::program::Language;
-use crate::settings::Settings;
-use crate::waste::{EventLog, Waste};
-use crate::weakness::{SpotFault, Weakness, weakness};
-use crate::{Entry, Notes};
-
-pub(super) const NOTES: Notes = Notes::NONE;
+use super::refunds;
 
 const OVERDRAFT: &[Law] = &[Law::NO_WALLET_IS_OVERDRAWN];
 const OVERDRAFT_OR_LOSS: &[Law] = &[Law::NO_WALLET_IS_OVERDRAWN, Law::NO_UPDATE_IS_LOST];
@@ -68,23 +66,6 @@ const KEYED: Books = Books {
 };
 const UNKEYED: Books =
     Books { premise: Some((Text::new("plain index", "普通索引"), "request")), ..KEYED };
-
-/// The name of the protocol that runs the user's own SQL.
-pub const OWN: &str = "sql";
-
-fn file(name: &str) -> Option<&'static str> {
-    FILES.iter().find(|file| file.name == name).map(|file| file.text)
-}
-
-/// Returns the example that users start from when they write their own SQL.
-fn example() -> &'static str {
-    file(ENTRIES[0].id).unwrap_or_default()
-}
-
-/// Returns the SQL that a protocol of this arena runs.
-pub fn text_of<'s>(id: &str, settings: &'s Settings) -> &'s str {
-    settings.program().map_or(file(id).unwrap_or_else(example), |program| program.text())
-}
 
 /// Builds the recipes' entries from a name, settings, laws, books, and a description in English and Chinese.
 /// `in` selects a variant of the arena that has its own wording.
@@ -316,7 +297,7 @@ const EARLY_UNLOCK: Weakness =
 static DEADLOCKING: Dialect = Dialect { waste: last_deadlock, ..Dialect::PLAIN };
 
 fn last_deadlock(log: &EventLog<'_>) -> Option<Waste> {
-    let (step, node) = log.of(&super::event::DEADLOCKS).pop()?;
+    let (step, node) = log.of(&wallet::event::DEADLOCKS).pop()?;
     let text = Text::new("ended a deadlock", "解除了死锁").into();
     Some(Waste { node, steps: (step, step), text })
 }

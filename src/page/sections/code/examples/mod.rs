@@ -1,9 +1,9 @@
 //! The texts that each editor offers to begin from.
 
+use faultline_arenas::program::{recipes, transfer};
+use faultline_arenas::wallet;
+use faultline_arenas::wallet::source::files;
 use faultline_engine::words::{Lang, Text, narrate};
-use faultline_protocols::program::{recipes, transfer};
-use faultline_protocols::wallet;
-use faultline_protocols::wallet::source::FILES;
 
 use crate::page::base::section::Editor;
 
@@ -26,7 +26,8 @@ pub(super) fn examples(editor: Editor, lang: Lang) -> Vec<Example> {
     let example = |title: Text, text| Example { title: title.say(lang), text };
     match editor {
         Editor::Sql => {
-            let files = SQL.iter().filter_map(|name| FILES.iter().find(|file| file.name == *name));
+            let files =
+                SQL.iter().filter_map(|name| files().iter().find(|file| file.name == *name));
             let title = |name| narrate::protocol_title(lang, &wallet::ARENA, name);
             files.map(|file| Example { title: title(file.name), text: file.text }).collect()
         }
@@ -40,7 +41,7 @@ pub(super) fn examples(editor: Editor, lang: Lang) -> Vec<Example> {
 }
 
 pub(super) fn is_built_in(text: &str) -> bool {
-    FILES.iter().any(|file| file.text == text)
+    files().iter().any(|file| file.text == text)
         || recipes::ALL.iter().chain(transfer::EXAMPLES).any(|recipe| recipe.text == text)
         || SCRIPTS.iter().any(|(_, script)| *script == text)
 }

@@ -1,5 +1,6 @@
 use std::sync::Arc;
 
+use faultline_arenas::ARENAS;
 use faultline_engine::catalog::{self, Entry};
 use faultline_engine::script::{Question, Show};
 use faultline_engine::words::Text;
@@ -8,7 +9,6 @@ use faultline_lab::Runner;
 use faultline_lessons::{Asked, Lesson, LessonState, Revealed};
 use faultline_pictures::explanation::Explanation;
 use faultline_pictures::slide_fit::SlideWords;
-use faultline_protocols::ARENAS;
 use faultline_tiers::sweep;
 
 use super::*;

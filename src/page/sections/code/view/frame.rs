@@ -1,8 +1,8 @@
 //! The frame that the three editors share: tabs, examples, the text with its mistakes, and two buttons.
 
+use faultline_arenas::settings::Setting;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
-use faultline_protocols::settings::Setting;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};

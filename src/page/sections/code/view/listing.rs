@@ -1,11 +1,11 @@
 //! The panel beside a run of the user's Python worker: buttons, errors and faults.
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::judge::note_on_gap;
 use faultline_engine::words::Text;
 use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::text::fill;
 use faultline_lab::Command;
-use faultline_protocols::ledger::Law;
 use yew::prelude::*;
 
 use crate::page::base::message::PageMessage;

@@ -1,7 +1,7 @@
 //! The status line for an interpreter or parser that is loading or has failed to load.
 
+use faultline_arenas::program::Language;
 use faultline_engine::words::{Lang, Text};
-use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use crate::page::widgets::interpreters::TRY_AGAIN;

@@ -12,7 +12,7 @@ pub(crate) mod snippets;
 pub(crate) mod sql;
 mod words;
 
-use faultline_protocols::program::transfer::is_transfer;
+use faultline_arenas::program::transfer::is_transfer;
 use yew::prelude::*;
 
 use super::YourCode;

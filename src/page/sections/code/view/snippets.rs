@@ -1,11 +1,11 @@
 //! Snippets to insert into a script, each with a description.
 
+use faultline_arenas::{Entry, Role};
 use faultline_engine::script::{Vocabulary, words};
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_engine::{Move, Script, Until};
 use faultline_kernel::Action;
-use faultline_protocols::{Entry, Role};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

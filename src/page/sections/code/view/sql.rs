@@ -1,5 +1,6 @@
 //! The buttons beside a run of SQL.
 
+use faultline_arenas::{Role, wallet};
 use faultline_engine::run::turns::has_turn;
 use faultline_engine::script::Change;
 use faultline_engine::words::text::fill;
@@ -7,7 +8,6 @@ use faultline_engine::words::{Lang, Text, anomaly, grid, narrate};
 use faultline_kernel::NodeId;
 use faultline_lab::Command;
 use faultline_lessons::LESSONS;
-use faultline_protocols::{Role, wallet};
 use yew::prelude::*;
 
 use crate::page::base::message::PageMessage;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::program::transfer::{CALLS, MOST_ASKS, NEXT, REFUSES};
 use faultline_lab::message::{FromWorker, Topic};
 use faultline_lab::repair::{RepairAsk, RepairReport};
-use faultline_protocols::program::transfer::{CALLS, MOST_ASKS, NEXT, REFUSES};
 
 use crate::page::base::jobs::{Job, Jobs, WorkerNews};
 use crate::page::player::cx::PageCx;

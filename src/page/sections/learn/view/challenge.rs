@@ -1,11 +1,11 @@
 //! The banner above the diagram, with a challenge's goal and the user's progress.
 
+use faultline_arenas::program::Language;
 use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::Command;
-use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use crate::page::base::choices::Dialog;

@@ -1,12 +1,12 @@
 //! The fixes that a learner has tried, with their answers, as a session stores them.
 
+use faultline_arenas::program::Program;
 use faultline_engine::catalog::Setup;
 use faultline_engine::fix::Grade;
 use faultline_engine::words::Lang;
 use faultline_lab::fix::FixVerdict;
 use faultline_lessons::listings::twin::twin;
 use faultline_lessons::{Lesson, LessonState, released};
-use faultline_protocols::program::Program;
 use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 

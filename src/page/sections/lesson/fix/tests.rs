@@ -1,5 +1,6 @@
 use std::cell::Cell;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::Instruction;
 use faultline_engine::fix::Grade::{self, Broken, Fails, Holds, Undecided};
 use faultline_engine::words::Lang;
@@ -7,7 +8,6 @@ use faultline_kernel::{Action, NodeId};
 use faultline_lab::Runner;
 use faultline_lab::message::Topic;
 use faultline_lessons::{LESSONS, own};
-use faultline_protocols::ledger::Law;
 use faultline_tiers::sweep;
 
 use super::FixMessage::{self, Attack, Choose, Stop, Write};

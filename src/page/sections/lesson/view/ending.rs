@@ -1,10 +1,10 @@
 //! A lesson's last screen: the results before and after the cure, and the ways to continue.
 
+use faultline_arenas::Arena;
 use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, rush};
 use faultline_lessons::{LessonState, Outcome};
 use faultline_pictures::stage::CloseUp;
-use faultline_protocols::Arena;
 use yew::prelude::*;
 
 use super::screen::{BREAK_IT, challenge, is_last};

@@ -17,6 +17,7 @@ mod wander_tests;
 
 use std::rc::Rc;
 
+use faultline_arenas::ledger::Law;
 use faultline_engine::catalog::{Entry, Setup};
 use faultline_engine::explain::weak_spots::MOST_PLAYED;
 use faultline_engine::replay::interference::{self, Interference};
@@ -27,7 +28,6 @@ use faultline_engine::{Script, Timeline};
 use faultline_lessons::drafts::{DraftMistake, FirstDraft, with_all_fixes};
 use faultline_lessons::mistakes::diagnose_verdict;
 use faultline_pictures::explanation::{Culprit, Explanation};
-use faultline_protocols::ledger::Law;
 
 use super::{Playground, PlaygroundScreen};
 use crate::page::base::notice::{Deleted, Notice};

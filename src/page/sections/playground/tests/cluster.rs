@@ -1,9 +1,9 @@
 //! Tests of a live cluster: each effect must appear without a further press.
 
+use faultline_arenas::card::{Cell, Item};
+use faultline_arenas::ledger::Cents;
 use faultline_engine::Script;
 use faultline_pictures::stage::{GridDrawing, Layout, StageNeeds, StageState};
-use faultline_protocols::card::{Cell, Item};
-use faultline_protocols::ledger::Cents;
 
 use super::*;
 use crate::page::player::free_play::cluster::{self, Quorum};

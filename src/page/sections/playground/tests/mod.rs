@@ -10,6 +10,8 @@ mod lengths;
 mod suggestions;
 mod verdicts;
 
+use faultline_arenas::ledger::{Law, Settlement};
+use faultline_arenas::program::recipes;
 use faultline_engine::explain::cures;
 use faultline_engine::run::partition::Partition;
 use faultline_engine::run::turns::has_turn;
@@ -17,8 +19,6 @@ use faultline_engine::words::{Lang, narrate};
 use faultline_engine::{Instruction, Timeline, catalog};
 use faultline_kernel::{Action, NodeId, Span};
 use faultline_lessons::mistakes::weaknesses::harm_prevented;
-use faultline_protocols::ledger::{Law, Settlement};
-use faultline_protocols::program::recipes;
 use faultline_tiers::sweep;
 
 use crate::page::base::message::{AnyMessage, PageMessage};
@@ -187,7 +187,7 @@ fn every_suggestion_does_what_it_promises_in_both_languages() {
 
 #[test]
 fn a_session_names_one_thing_to_try_by_its_id_or_its_english_text() {
-    for playground in faultline_protocols::PLAYGROUNDS {
+    for playground in faultline_arenas::PLAYGROUNDS {
         for name in playground.tries.iter().flat_map(|to_try| [to_try.id, to_try.text.en]) {
             let guide = Guide { task: Some(name.into()), ..Guide::default() };
             let all = playground.tries.iter().map(Task::Try);
@@ -321,7 +321,7 @@ fn only_the_majority_takes_a_deposit() {
         books
             .payments
             .iter()
-            .flat_map(|it| it.booked(faultline_protocols::ledger::Booked::Done))
+            .flat_map(|it| it.booked(faultline_arenas::ledger::Booked::Done))
             .all(|it| it.at != alone)
     );
 }

@@ -1,11 +1,11 @@
 //! Beside a run from given logs: a button for each replica that can stand, and each vote with its reason.
 
+use faultline_arenas::agree::event::{STANDS, VOTES};
+use faultline_arenas::simulation::{Event, Health};
 use faultline_engine::Timeline;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::NodeId;
-use faultline_protocols::agree::event::{STANDS, VOTES};
-use faultline_protocols::simulation::{Event, Health};
 use yew::prelude::*;
 
 use crate::page::player::free_play::moves::FreePlayMessage;

@@ -1,9 +1,9 @@
 //! The table into which the user types the logs that a cluster starts from.
 
+use faultline_arenas::settings::{GivenLogs, LogsError, TypedLog};
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Text, narrate};
-use faultline_protocols::settings::{GivenLogs, LogsError, TypedLog};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

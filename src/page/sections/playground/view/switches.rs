@@ -1,11 +1,11 @@
 //! The switches of the lesson that free play was opened from. Flipping a switch replays the same faults.
 
+use faultline_arenas::settings::{Range, Switch, Value};
 use faultline_engine::catalog::Setup;
 use faultline_engine::script::Change;
 use faultline_engine::words::terms::PROTOCOL;
 use faultline_engine::words::{Text, narrate};
 use faultline_lessons::Lesson;
-use faultline_protocols::settings::{Range, Switch, Value};
 use yew::prelude::*;
 
 use crate::page::base::route::{find_protocol, protocol_id};

@@ -3,11 +3,11 @@
 #[cfg(test)]
 mod tests;
 
+use faultline_arenas::ledger::{Cents, Settlement};
+use faultline_arenas::simulation::Health;
+use faultline_arenas::weakness::SpotFault;
 use faultline_kernel::text::fill;
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::ledger::{Cents, Settlement};
-use faultline_protocols::simulation::Health;
-use faultline_protocols::weakness::SpotFault;
 
 use super::faults::fault_clause;
 use super::fragments::{name, quoted, sentence, span, subject};

@@ -1,8 +1,8 @@
 //! Tests of the runs that look alike: the textbook's cases as they are told, and a check of every offered run by its records.
 
+use faultline_arenas::ledger::Booked;
+use faultline_arenas::weakness::Weakness;
 use faultline_kernel::{Life, Span};
-use faultline_protocols::ledger::Booked;
-use faultline_protocols::weakness::Weakness;
 
 use super::*;
 use crate::catalog::{self, Entry, Setup};

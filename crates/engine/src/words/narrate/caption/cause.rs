@@ -1,12 +1,12 @@
 //! The beginning of a caption: the message, timer, customer or fault that made the step happen.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::commit::event::COMMITS;
+use faultline_arenas::lock::event::{ASKS, SUBMITS};
+use faultline_arenas::simulation::Arrival;
+use faultline_arenas::wording::{Subject, Worded};
 use faultline_kernel::text::labelled;
 use faultline_kernel::{Action, Fate};
-use faultline_protocols::card::Machine;
-use faultline_protocols::commit::event::COMMITS;
-use faultline_protocols::lock::event::{ASKS, SUBMITS};
-use faultline_protocols::simulation::Arrival;
-use faultline_protocols::wording::{Subject, Worded};
 
 use super::CaptionedStep;
 use super::messages::Label;

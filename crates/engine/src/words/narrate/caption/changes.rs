@@ -1,10 +1,10 @@
 //! The changes that a step makes to its node's card and to the books. No protocol has to put them into words.
 
+use faultline_arenas::card::{Card, Cell, Item, Machine};
+use faultline_arenas::quorum::Count;
+use faultline_arenas::simulation::Health;
+use faultline_arenas::wording::{Phrase, Worded};
 use faultline_kernel::{Action, NodeId, phrase};
-use faultline_protocols::card::{Card, Cell, Item, Machine};
-use faultline_protocols::quorum::Count;
-use faultline_protocols::simulation::Health;
-use faultline_protocols::wording::{Phrase, Worded};
 
 use super::CaptionedStep;
 use crate::words::{Text, narrate};
@@ -131,7 +131,7 @@ pub(super) fn money(step: &CaptionedStep<'_>) -> Option<String> {
     let (_, moved) = old.iter().zip(&new).find(|(old, new)| {
         old.owner == new.owner
             && old.balance != new.balance
-            && new.owner != faultline_protocols::ledger::Account::CLEARING
+            && new.owner != faultline_arenas::ledger::Account::CLEARING
     })?;
     let values = [moved.owner, &moved.balance.to_string()];
     Some(step.say("{} now has {}", "{} 的余额变为 {}", &values))

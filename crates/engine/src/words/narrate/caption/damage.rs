@@ -1,10 +1,10 @@
 //! The damage that a caption names, and the reason why a blocked run does not go on.
 
+use faultline_arenas::card::{Item, LockState};
+use faultline_arenas::ledger::{Claimed, Law};
+use faultline_arenas::simulation::{Health, Simulation};
 use faultline_kernel::NodeId;
 use faultline_kernel::text::fill;
-use faultline_protocols::card::{Item, LockState};
-use faultline_protocols::ledger::{Claimed, Law};
-use faultline_protocols::simulation::{Health, Simulation};
 
 use super::changes::items;
 use crate::Timeline;

@@ -1,9 +1,9 @@
 //! Messages as a caption names them, and what a node sends.
 
+use faultline_arenas::card::Machine;
+use faultline_arenas::simulation::Sent;
+use faultline_arenas::wording::Phrase;
 use faultline_kernel::{Action, NodeId};
-use faultline_protocols::card::Machine;
-use faultline_protocols::simulation::Sent;
-use faultline_protocols::wording::Phrase;
 
 use super::CaptionedStep;
 use crate::words::Lang;

@@ -10,10 +10,10 @@ mod changes;
 pub(super) mod damage;
 mod messages;
 
+use faultline_arenas::lock::event::GIVES_UP;
+use faultline_arenas::simulation::{Simulation, StepRecord};
 use faultline_kernel::Action;
 use faultline_kernel::text::labelled;
-use faultline_protocols::lock::event::GIVES_UP;
-use faultline_protocols::simulation::{Simulation, StepRecord};
 
 use super::fragments::{it, sentence, subject};
 use super::names::spoken_names;

@@ -7,11 +7,11 @@
 mod tests;
 mod text;
 
+use faultline_arenas::ledger::Law;
+use faultline_arenas::simulation::{Arrival, Health, StepRecord};
+use faultline_arenas::wording::next_statement;
 use faultline_kernel::text::fill;
 use faultline_kernel::{Action, Fate, InFlight, NodeId, Span};
-use faultline_protocols::ledger::Law;
-use faultline_protocols::simulation::{Arrival, Health, StepRecord};
-use faultline_protocols::wording::next_statement;
 
 use super::faults::fault_clause;
 use super::steps::{acting, cause_clause, crash_clause};

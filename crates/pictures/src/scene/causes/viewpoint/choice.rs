@@ -1,9 +1,9 @@
 //! Chooses what the figures draw: the same steps of the machine in each, and around them what differs.
 
+use faultline_arenas::Role;
 use faultline_engine::words::narrate::is_seen_by;
 use faultline_engine::{MessageLine, News, Timeline};
 use faultline_kernel::{Action, NodeId, Span, sorted};
-use faultline_protocols::Role;
 
 use super::{AlikeRun, Viewer};
 use crate::faults::ShownFault;

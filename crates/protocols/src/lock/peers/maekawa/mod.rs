@@ -38,18 +38,18 @@ mod view;
 
 use std::collections::VecDeque;
 
+use faultline_arenas::card::Item;
+use faultline_arenas::lock::workload::WORKERS;
+use faultline_arenas::lock::{IGNORED, Job, Lock, Progress, WORKLOAD};
+use faultline_arenas::settings::{Knobs, Settings, Switch, choice, mistake};
+use faultline_arenas::wording::{MessageWords, says};
+use faultline_arenas::{Never, Row, actor};
 use faultline_kernel::text::Text;
 use faultline_kernel::{Dated, Delivery, Link, NodeId, Rule};
 
 use super::LATENCY;
 use super::clock::{Clock, Stamp};
 use super::quorum::quorum;
-use crate::card::Item;
-use crate::lock::workload::WORKERS;
-use crate::lock::{IGNORED, Job, Lock, Progress, WORKLOAD};
-use crate::settings::{Knobs, Settings, Switch, choice, mistake};
-use crate::wording::{MessageWords, says};
-use crate::{Never, Row, actor};
 
 pub(crate) const KNOBS: Knobs = Knobs { switches: &SWITCHES, quantities: &WORKLOAD };
 
@@ -122,7 +122,7 @@ pub struct Message {
 
 impl Dated for Message {}
 
-impl crate::wording::Worded for Message {
+impl faultline_arenas::wording::Worded for Message {
     fn as_vote(&self) -> Option<bool> {
         matches!(self.says, Says::Locked).then_some(true)
     }

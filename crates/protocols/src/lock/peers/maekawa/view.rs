@@ -1,13 +1,13 @@
 //! Displays a worker's request and its vote, as items on its card and as rows of text.
 
+use faultline_arenas::Row;
+use faultline_arenas::card::Item;
+use faultline_arenas::lock::cards;
 use faultline_kernel::phrase;
 use faultline_kernel::text::Text;
 
 use super::super::{letters, listed, own_request, row, tally};
 use super::{Client, quorum};
-use crate::Row;
-use crate::card::Item;
-use crate::lock::cards;
 
 pub(super) fn items(client: &Client, workers: u8) -> Vec<Item> {
     let request = if client.has_lock() { None } else { client.request };

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
+use faultline_arenas::program::Language;
 use faultline_engine::fix::Grade;
 use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::repair::CHECKS;
@@ -10,7 +11,6 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::repair::RepairReport;
 use faultline_lessons::levels;
-use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use super::figure::FoundRun;

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::program::Language;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::repair::RepairReport;
 use faultline_pictures::explanation::Explanation;
 use faultline_pictures::scene::Scene;
-use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use crate::page::player::diagram::shapes::{px, tone};

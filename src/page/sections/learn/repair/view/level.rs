@@ -1,11 +1,11 @@
 //! A level's screen: the task, the editor with its hints and help, and the answer beside them.
 
+use faultline_arenas::program::Language;
 use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::repair::check_titles;
 use faultline_lessons::levels::{self, Level};
-use faultline_protocols::program::Language;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The ways into the levels: from the map, the finder, and a lesson's end.
 
+use faultline_arenas::program::Language;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::levels::{self, Level};
-use faultline_protocols::program::Language;
 use yew::prelude::*;
 
 use crate::page::base::route::Route;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_arenas::ledger::Cents;
 use faultline_engine::measure::rush::{Counter, Counts, DotKind};
 use faultline_engine::words::{Text, rush as words};
-use faultline_protocols::ledger::Cents;
 use yew::prelude::*;
 
 use super::Moment;

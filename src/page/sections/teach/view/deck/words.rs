@@ -1,10 +1,10 @@
 //! Sets a slide's words as SVG, which wraps no text. Words that are too many for their area get smaller.
 
+use faultline_arenas::simulation::Simulation;
 use faultline_engine::words::Lang;
 use faultline_pictures::scene::labels::{Face, Rect, TEXT, width};
 use faultline_pictures::scene::palette;
 use faultline_pictures::typeset::wrapped;
-use faultline_protocols::simulation::Simulation;
 use yew::prelude::*;
 
 use crate::page::player::diagram::shapes::{px, rectangle};
