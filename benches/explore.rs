@@ -14,6 +14,7 @@ use faultline_arenas::lock;
 use faultline_checker::{self as checker, all_threads};
 use faultline_engine::explore::{Bounds, Fault, Outcome, Question, at_the_start, explore};
 use faultline_kernel::NodeId;
+use faultline_protocols as _;
 
 /// The most states of a search. If a proof needs more, it is not printed as one.
 const MOST_STATES: u32 = 3_000_000;

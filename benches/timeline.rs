@@ -7,6 +7,7 @@ use std::time::Instant;
 
 use faultline_engine::words::Lang;
 use faultline_pictures::scene::{Scene, Viewport};
+use faultline_protocols as _;
 
 const EVENTS: usize = 100_000;
 

@@ -103,6 +103,7 @@ async function file(parts) {
 async function decoded(svg) {
   const picture = Object.assign(new Image(), { src: await read(svg), alt: "" });
   await picture.decode();
+  await new Promise((done) => setTimeout(done)); // Chromium may have the picture's font only one task later
   return picture;
 }
 

@@ -4,13 +4,13 @@
 {
   const address = new URL(`faultline-page_${RELEASE}.wasm`, import.meta.url);
   const isPage = "document" in globalThis; // or else the worker of compile.js
-  let compiled, loading, isLoaded, hasStopped;
+  let module, compiled, loading, isLoaded, hasStopped;
 
   /** Downloads and compiles the second part. The promise gives `undefined` if that has failed. */
   const compile = () =>
     (compiled ??= fetch(address)
       .then((answer) => answer.arrayBuffer())
-      .then(WebAssembly.compile)
+      .then(async (bytes) => (module = await WebAssembly.compile(bytes)))
       .catch(() => undefined));
 
   /** Instantiates the second part, which puts its functions into the first part's table, over the placeholders. */
@@ -24,16 +24,20 @@
     return isLoaded;
   };
 
-  /** Does the same while the page stands still. Returns whether it has succeeded. */
+  /** Downloads the second part while the page stands still. Chromium and WebKit do not pass such a request to the offline copy. */
+  const downloadAtOnce = () => {
+    const request = new XMLHttpRequest();
+    request.open("GET", address, false);
+    request.overrideMimeType("text/plain; charset=x-user-defined"); // such a request gives only text: a letter a byte
+    request.send();
+    const text = request.responseText;
+    return new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
+  };
+
+  /** Does what `load` does while the page stands still. Returns whether it has succeeded. */
   const loadAtOnce = () => {
     try {
-      const request = new XMLHttpRequest();
-      request.open("GET", address, false);
-      request.overrideMimeType("text/plain; charset=x-user-defined"); // such a request gives only text: a letter a byte
-      request.send();
-      const text = request.responseText;
-      const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
-      new WebAssembly.Instance(new WebAssembly.Module(bytes), { primary: wasm });
+      new WebAssembly.Instance(module ?? new WebAssembly.Module(downloadAtOnce()), { primary: wasm });
       return true;
     } catch {
       return false;

@@ -6,9 +6,10 @@ const say = (en, zh) => (page.documentElement.lang.startsWith("zh") ? zh : en);
 function tell() {
   const element = (name, className) => Object.assign(page.createElement(name), { className });
   const [place, toast, text] = [element("div", "toasts"), element("div", "toast"), element("p", "")];
-  text.append(say("This part is still being built. It starts by itself in a minute or two.", "这部分还在编译，一两分钟后会自动开始。"));
+  text.append(say("This part is still being built, as the terminal shows. Then it starts by itself.", "这部分还在编译，进度见终端。编译完成后会自动开始。"));
+  const close = Object.assign(element("button", ""), { textContent: say("Close", "关闭"), onclick: () => place.remove() });
   toast.setAttribute("role", "status");
-  toast.append(text);
+  toast.append(text, close);
   place.append(toast);
   page.body.append(place);
   return place;

@@ -5,6 +5,7 @@ use std::fs;
 use crate::common::command::{faultline, json, run, stderr, stdout};
 
 #[test]
+#[ignore = "thorough"]
 fn a_refusal_is_short_and_names_the_cause_and_the_next_step() {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("hints");
     fs::create_dir_all(&folder).unwrap();

@@ -102,6 +102,19 @@ test("a picture has its title, and each run on the screen with its verdict", asy
   await close();
 });
 
+test("the very first PNG has the letters of its title", async () => {
+  const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#learn/the-lock-that-expired/advice" });
+  await sheet(page, "Share");
+  const inked = await page.evaluate(async (base64) => {
+    const picture = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))]));
+    const pen = new OffscreenCanvas(picture.width, 80).getContext("2d"); // the title stands alone up here
+    pen.drawImage(picture, 0, 0);
+    return pen.getImageData(0, 0, picture.width, 80).data.filter((channel) => channel < 100).length;
+  }, (await saved(page, "Stage as PNG")).toString("base64"));
+  assert(inked > 3000, `${inked} dark channels`);
+  await close();
+});
+
 test("a lesson's film loops from the first order to the damage, within 2 MB, and can be stopped", async () => {
   const { page, close } = await site.open({ first: true, reducedMotion: "reduce", path: "#learn/double-spend", ignores: ["loading"] });
   await sheet(page, "Share");

@@ -33,6 +33,27 @@ function withholdTheRest() {
   globalThis.faultlineSecondPart = async () => false;
 }
 
+/**
+ * Runs in the page before its scripts. wasm-bindgen drops a closure when the garbage collector reports it, which has no promised
+ * time. Here `finalizeAll` drops them all, so that every build finds the same functions.
+ */
+function deferFinalizers() {
+  const pending = new Map();
+  globalThis.FinalizationRegistry = class {
+    #finalize;
+    constructor(finalize) {
+      this.#finalize = finalize;
+    }
+    register(target, held, token = target) {
+      pending.set(token, () => this.#finalize(held));
+    }
+    unregister(token) {
+      return pending.delete(token);
+    }
+  };
+  globalThis.finalizeAll = () => pending.forEach((finalize) => finalize());
+}
+
 /** Runs in the page. Goes to every step, and handles each kind of control in every way, except to begin the lesson. */
 async function tryEverything() {
   const drawn = () => new Promise((done) => setTimeout(done));
@@ -116,14 +137,14 @@ async function visit({ path = "", prepare = () => {}, ...options }, use) {
   });
   await installClock(context);
   await context.addInitScript(withholdTheRest);
+  await context.addInitScript(deferFinalizers);
   await context.addInitScript(prepare);
   const page = await context.newPage();
   const crash = new Promise((_, fail) => page.on("pageerror", fail));
   await page.goto(ADDRESS + path);
   await Promise.race([use(page), crash]);
-  await page.requestGC(); // a closure that JavaScript no longer holds is dropped only now
   await page.clock.runFor(10_000);
-  const profile = await page.evaluate(() => globalThis.readProfile());
+  const profile = await page.evaluate(() => (globalThis.finalizeAll(), globalThis.readProfile()));
   await context.close();
   return profile;
 }

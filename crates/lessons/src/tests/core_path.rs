@@ -56,6 +56,7 @@ fn no_question_comes_after_fix_it_has_shown_its_answer() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_fix_has_a_short_title_and_needs_no_protocol_of_a_lesson_that_was_not_taken() {
     let protocols = |lesson: &Lesson| {
         let later = lesson.later_runs().into_iter().map(|run| run.setup.entry);

@@ -3,6 +3,7 @@
 use faultline_kernel::text::Lang;
 use faultline_sql::{Engine, Level};
 use faultline_sql_reader::{Marked, read};
+use faultline_tiers::by_tier;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::RngSeed;
@@ -27,7 +28,12 @@ const PIECES: &str = "|(|)|,|;|'|‘|\"|`|\\|/*|#|--|\n|：|好|*|-|.|NULL|0|1.5
     UPDATE ledger SET account = 2;|INSERT INTO accounts VALUES (1, 1);|\n-- run: withdraw(3, 1)\n";
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, rng_seed: RngSeed::Fixed(51), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: by_tier(32, ProptestConfig::default().cases),
+        failure_persistence: None,
+        rng_seed: RngSeed::Fixed(51),
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn no_damaged_dump_panics(

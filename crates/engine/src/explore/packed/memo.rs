@@ -2,6 +2,8 @@
 //!
 //! A step is keyed by the node's state, its input, and the remaining times of the timers that it reads.
 
+use std::hash::{Hash, Hasher};
+
 use faultline_arenas::actor::{Message, System, World};
 use faultline_arenas::event::{Happening, Verb};
 use faultline_kernel::{
@@ -41,6 +43,17 @@ enum DecisionNode {
     Does(u32),
 }
 
+/// The name of a message's type. Its hash orders a search, so moving a type to another module changes counts of states,
+/// and which of several equally short runs is found. Moving it between the arenas and the protocols does not.
+#[derive(Clone, PartialEq, Eq)]
+pub(super) struct TypeName(&'static str);
+
+impl Hash for TypeName {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.0.replace("faultline_arenas::", "faultline_protocols::").hash(state);
+    }
+}
+
 /// One thread's cache of node states, messages, steps and verdicts.
 pub(in super::super) struct Memo {
     pub(super) start: World,
@@ -49,8 +62,7 @@ pub(in super::super) struct Memo {
     verbs: &'static [&'static Verb],
     /// The states of nodes, with all timers at zero.
     pub(super) nodes: Interner<(NodeId, NodeOf<System>)>,
-    /// The messages, each with the name of its type. Their hashes order a search, so moving a type changes its counts.
-    pub(super) messages: Interner<(&'static str, Message)>,
+    pub(super) messages: Interner<(TypeName, Message)>,
     pub(super) effects: Vec<Effect>,
     effects_heap: usize,
     /// The roots of the decision trees, keyed by node state and input.
@@ -149,7 +161,7 @@ impl Memo {
         let (from, to) = link;
         let (is_fifo, is_dated) = (self.is_fifo(from, to), it.is_dated());
         let Interned { number, hash } =
-            self.messages.intern((it.kind(), it.clone()), |it| it.1.share());
+            self.messages.intern((TypeName(it.kind()), it.clone()), |it| it.1.share());
         PackedMessage { remaining, hash, number, from, to, is_fifo, is_dated }
     }
 

@@ -298,9 +298,7 @@ fn cards_keep_their_places_and_every_message_is_in_sight() {
 #[test]
 fn correct_work_is_never_red() {
     let mut red = Vec::new();
-    for entry in
-        sweep(faultline_arenas::ARENAS.iter().flat_map(|it| it.protocols()))
-    {
+    for entry in sweep(faultline_arenas::ARENAS.iter().flat_map(|it| it.protocols())) {
         let run = format!("run {}/{}\n", entry.arena.id, entry.id);
         let request = Script::parse(&run).unwrap().setup.open().commands().remove(0).text;
         let mut show = Show::of(&format!("{run}at 0s {request}\nplay 10s"), Lang::En, DESKTOP);

@@ -109,6 +109,7 @@ fn the_ending_has_the_learners_fix_only_if_it_works_and_is_not_the_cure() {
 }
 
 #[test]
+#[ignore = "thorough"]
 fn a_good_verdict_stands_beside_the_lessons_run_if_the_attack_is_out_of_its_bounds() {
     let mut page = winner(CUT_FOR_GOOD).unwrap();
     pick(&mut page, "reconcile");
