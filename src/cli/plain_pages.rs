@@ -4,8 +4,8 @@ use std::path::PathBuf;
 use std::{fs, io};
 
 use clap::Args;
+use faultline_player::base::route::PLAIN_PAGES;
 
-use crate::page::base::route::PLAIN_PAGES;
 use crate::page::sections::learn::plain::files;
 
 #[derive(Args)]

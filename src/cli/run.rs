@@ -8,13 +8,13 @@ use faultline_engine::judge::note_on_gap;
 use faultline_engine::own_code::program::last_exception;
 use faultline_engine::script::{LawReport, Performance, Script, judge};
 use faultline_engine::words::{Lang, narrate};
+use faultline_player::player::picture;
 
 use super::fixes::FixesReport;
 use super::real_python::PythonOption;
 use super::report::RunReport;
 use super::source::{Changes, Source, complain_of, refusal};
 use super::{Outcome, complain, is_for_a_person, language, text, write_json};
-use crate::page::player::picture;
 
 #[derive(Args)]
 pub(super) struct RunArgs {

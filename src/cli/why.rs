@@ -15,6 +15,7 @@ use faultline_lab::fix::guilty_mistake;
 use faultline_lessons::listings::Listings;
 use faultline_lessons::mistakes::MistakeKind;
 use faultline_pictures::explanation::{Culprit, Explanation};
+use faultline_player::player::picture;
 use faultline_sql::spelling;
 use serde::Serialize;
 
@@ -24,7 +25,6 @@ use super::real_python::PythonOption;
 use super::source::{Changes, Source, is_program, is_sql, names_set, play, protocol_named};
 use super::transcript::TranscriptReport;
 use super::{Outcome, is_for_a_person, language, unended, write_json};
-use crate::page::player::picture;
 
 const ONE_RUN: Text = Text::new(
     "Only one run was played, without faults. To search the others: faultline explore {}",

@@ -1,4 +1,4 @@
-// Own names, typed in the Playground's Settings. src/page/player/naming.rs checks them under fixes, settings and Undo.
+// Own names, typed in the Playground's Settings. src/page/shell/tests/player/naming.rs checks them under fixes, settings and Undo.
 import { after, before, test } from "node:test";
 import { assertAccessible, expect, saved, start } from "./harness.mjs";
 import { headlineIs, sheet } from "./visitor.mjs";

@@ -1,5 +1,5 @@
 // Makes Playwright wait for the page: before each action and each reading, and after each load. The page is at rest when
-// its program has started and `data-busy` of <html> is empty; see src/page/widgets/busy.rs.
+// its program has started and `data-busy` of <html> is empty; see crates/player/src/widgets/busy.rs.
 
 /** Milliseconds until anything that is awaited counts as a failure. A short time makes a failing test end sooner. */
 export const TIMEOUT = Number(process.env.FAULTLINE_TIMEOUT ?? 60_000);

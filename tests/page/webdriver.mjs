@@ -114,7 +114,7 @@ async function overPlaywright(t) {
 export async function launch(t, engine) {
   const { run, go, clickAt, press, ...commands } = await (engine === "Chromium" ? overPlaywright : overWebDriver)(t, engine);
   const until = (code, ...args) => poll(() => run(code, ...args), args.join(": ") || code);
-  /** Waits until the last input is drawn; see src/page/widgets/busy.rs. */
+  /** Waits until the last input is drawn; see crates/player/src/widgets/busy.rs. */
   const drawn = () => until(() => !document.documentElement.dataset.busy?.includes("drawing"));
   /** Runs in the page. Returns the middle of the first visible match whose text or label has `text`. */
   const middle = (css, text) => {

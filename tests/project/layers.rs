@@ -1,4 +1,4 @@
-//! Imports run one way, and only the app uses the browser. Cargo enforces this between crates; here are the layers inside them.
+//! Imports run one way, and only the page uses the browser. Cargo enforces this between crates; here are the layers inside them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -60,21 +60,30 @@ const LAYERS: &[(&str, &[Layer])] = &[
         ],
     ),
     (
+        "crates/player/src",
+        &[
+            ("encoding", &[]),
+            ("base", &["encoding"]),
+            ("widgets", &["encoding", "base"]),
+            ("player", &["encoding", "base", "widgets"]),
+            ("questions", &["encoding", "base", "widgets", "player"]),
+        ],
+    ),
+    (
         "src",
         &[
             ("mutated", &[]),
-            ("encoding", &[]),
             ("protocols", &[]),
             ("interpreters", &[]),
             ("class", &[]),
-            ("page", &["mutated", "encoding", "interpreters", "class"]),
-            ("cli", &["mutated", "encoding", "class", "page"]),
+            ("page", &["mutated", "interpreters", "class"]),
+            ("cli", &["mutated", "class", "page"]),
         ],
     ),
 ];
 
 /// The folders of `src/page`. Each may use only those before it.
-const PAGE_LAYERS: [&str; 6] = ["base", "widgets", "player", "questions", "sections", "shell"];
+const PAGE_LAYERS: [&str; 2] = ["sections", "shell"];
 
 const BROWSER: [&str; 5] = ["web_sys", "js_sys", "gloo", "yew", "wasm_bindgen"];
 
@@ -167,7 +176,7 @@ fn plain_code(source: &str) -> String {
     code
 }
 
-/// Lists what a file of `src/page`, such as `player/cx.rs`, has against the page's layers.
+/// Lists what a file of `src/page`, such as `sections/crumb.rs`, has against the page's layers.
 fn page_violations(file: &str, source: &str) -> Vec<String> {
     let (code, own) = (plain_code(source), file.split('/').next().unwrap_or_default());
     let rank = |name: &str| PAGE_LAYERS.iter().position(|layer| *layer == name);
@@ -181,12 +190,6 @@ fn page_violations(file: &str, source: &str) -> Vec<String> {
     let mut words = code.split(|c: char| !c.is_alphanumeric() && c != '_');
     if own != "shell" && words.any(|word| word == "State") {
         found.push("State".to_owned());
-    }
-    // Through such a method, the player could call a higher layer without an import.
-    for implemented in code.split("impl ").filter_map(|text| names(text).0.pop()) {
-        if own != "player" && ["Player", "PageCx"].contains(&implemented) {
-            found.push(format!("impl {implemented}"));
-        }
     }
     found
 }
@@ -216,14 +219,23 @@ fn the_page_keeps_its_layers_and_only_the_shell_knows_its_state() {
         }
     }
     assert_eq!(found, Vec::<String>::new());
-    let wrong =
-        "use crate::page::{base, shell}; use super::sections; impl Player { fn f(_: State) {} }";
-    assert_eq!(
-        page_violations("questions/mod.rs", wrong),
-        ["page::shell", "page::sections", "State", "impl Player"]
-    );
-    let right = "use super::sections; f(\"State\"); // State\nmod tests {\n    State\n}";
-    assert_eq!(page_violations("questions/row.rs", right), Vec::<String>::new());
+    let wrong = "use crate::page::{sections, shell}; use super::Next; fn f(_: State) {}";
+    assert_eq!(page_violations("sections/mod.rs", wrong), ["page::shell", "page::Next", "State"]);
+    let right = "use super::shell; f(\"State\"); // State
+mod tests {
+    State
+}";
+    assert_eq!(page_violations("sections/crumb.rs", right), Vec::<String>::new());
+}
+
+/// Through such a method, the player could call a higher layer without an import.
+#[test]
+fn only_the_players_folder_adds_methods_to_it() {
+    for (_, file) in modules("crates/player/src").iter().filter(|(module, _)| module != "player") {
+        let code = plain_code(&read(file));
+        let mut implemented = code.split("impl ").filter_map(|text| names(text).0.pop());
+        assert!(!implemented.any(|it| ["Player", "PageCx"].contains(&it)), "{}", file.display());
+    }
 }
 
 #[test]
@@ -247,7 +259,9 @@ fn the_diagram_of_the_architecture_shows_every_crate_and_only_real_dependencies(
 fn only_the_page_knows_the_browser() {
     let app = modules("src").into_iter();
     let app = app.filter(|(module, _)| !["page", "interpreters"].contains(&module.as_str()));
-    for file in app.map(|(_, file)| file).chain(sources(&path("crates"))) {
+    let mut libraries = sources(&path("crates"));
+    libraries.retain(|file| !file.starts_with(path("crates/player")));
+    for file in app.map(|(_, file)| file).chain(libraries) {
         let source = read(&file);
         for name in BROWSER {
             assert!(!source.contains(&format!("{name}::")), "{} names {name}", file.display());

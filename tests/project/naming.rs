@@ -69,7 +69,9 @@ const MAY_NAME_PROTOCOLS: [&str; 5] = [
 #[test]
 fn no_view_knows_a_protocol_an_arena_or_a_verb_by_its_name() {
     let (mut sources, mut found) = (Vec::new(), Vec::new());
-    for folder in ["src/page", "crates/pictures/src", "crates/engine/src/words"] {
+    for folder in
+        ["src/page", "crates/player/src", "crates/pictures/src", "crates/engine/src/words"]
+    {
         files(&root().join(folder), &mut sources);
     }
     sources.retain(|path| {

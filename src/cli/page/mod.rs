@@ -30,8 +30,8 @@ use axum::http::header::{
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use faultline_player::base::choices::DisplayMode;
 
-use crate::page::base::choices::DisplayMode;
 use class::ClassServer;
 use networks::Networks;
 use site::Site;

@@ -14,13 +14,13 @@ use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, say};
 use faultline_lab::weak_spots::{MapRow, SpotMap, SpotPainter, SpotWindow, words};
 use faultline_lessons::mistakes::spot_planner;
+use faultline_player::base::route::find_protocol;
+use faultline_player::player::picture;
 
 use super::real_python::PythonOption;
 use super::source::{self, Changes, Source};
 use super::{Outcome, interrupt, language, write_json};
 use crate::cli::weak_spots::report::SpotsReport;
-use crate::page::base::route::find_protocol;
-use crate::page::player::picture;
 
 pub(super) const EXIT_CODES: &str = "\
 Exit codes:

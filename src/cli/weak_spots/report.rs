@@ -5,10 +5,10 @@ use faultline_engine::explain::weak_spots::{Reduction, SpotOutcome, SpotPlan, Sp
 use faultline_engine::words::Lang;
 use faultline_kernel::Action;
 use faultline_lab::weak_spots::{SpotMap, SpotWindow, words};
+use faultline_player::base::route::protocol_id;
 use serde::Serialize;
 
 use super::Painted;
-use crate::page::base::route::protocol_id;
 
 /// The output of `--json`.
 #[derive(Serialize)]

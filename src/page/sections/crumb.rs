@@ -3,15 +3,15 @@
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_lessons::chapters::{self, Position};
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::widgets::context::{Link, way_back};
 use yew::prelude::*;
 
 use super::SectionCx;
 use super::learn::repair;
 use super::lesson::RunScreen;
 use super::teach::homework::view::student;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::widgets::context::{Link, way_back};
 
 pub(crate) const ALL_LESSONS: Text = Text::new("All lessons", "全部课程");
 pub(crate) const ALL_PROTOCOLS: Text = Text::new("All protocols", "全部协议");

@@ -14,11 +14,11 @@ pub(crate) mod teach;
 use std::ops::{Deref, DerefMut};
 
 use faultline_engine::words::Text;
+use faultline_player::base::jobs::WorkerNews;
+use faultline_player::base::route::Route;
+use faultline_player::player::cx::PageCx;
 use yew::Html;
 
-use crate::page::base::jobs::WorkerNews;
-use crate::page::base::route::Route;
-use crate::page::player::cx::PageCx;
 use lesson::RunScreen;
 use lesson::classroom::Classroom;
 use progress::Progress;

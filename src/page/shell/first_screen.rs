@@ -7,11 +7,11 @@
 //! `faultline first-screen` writes the HTML into the file. The program draws the same screen after `view::warm_up`.
 
 use faultline_engine::words::Lang;
+use faultline_player::player::stage::{StageView, StageViewProps};
+use faultline_player::widgets::written;
 
 use super::state::State;
 use super::view::app::{App, AppProps};
-use crate::page::player::stage::{StageView, StageViewProps};
-use crate::page::widgets::written;
 
 /// The stage's size on a phone, a tablet, a laptop and a desktop.
 const STAGES: [(i32, i32); 4] = [(390, 470), (820, 700), (1366, 340), (1440, 520)];
@@ -38,8 +38,9 @@ fn screen(lang: Lang) -> String {
 
 #[cfg(test)]
 mod tests {
+    use faultline_player::base::route::FIRST_LESSON;
+
     use super::*;
-    use crate::page::base::route::FIRST_LESSON;
 
     #[test]
     fn the_damage_is_on_the_first_screen() {

@@ -1,13 +1,14 @@
 //! Keyboard shortcuts.
 
-use crate::page::base::choices::Dialog;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::section::Editor;
-use crate::page::player::PlayerMessage;
-use crate::page::player::preferences::PreferencesMessage;
+use faultline_player::base::choices::Dialog;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::section::Editor;
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::preferences::PreferencesMessage;
+use faultline_player::widgets::keyboard::Focus;
+
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::ClassMessage;
-use crate::page::widgets::keyboard::Focus;
 
 pub(crate) fn meaning(key: &str, focus: Focus) -> Option<AnyMessage> {
     if focus.writing || focus.clicking && !key.starts_with("Page") {

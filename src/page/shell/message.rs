@@ -2,23 +2,22 @@
 //!
 //! The handlers that the first screen does not need are `#[inline(never)]`, which keeps them out of the first download.
 
-use crate::page::base::choices::Dialog;
 use faultline_lab::Command;
 use faultline_lab::message::FromWorker;
 use faultline_lessons::listings::twin::twin;
+use faultline_player::base::choices::{Dialog, DisplayMode};
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::cx::Effect;
+use faultline_player::player::preferences::PreferencesMessage;
+use faultline_player::questions::sheet::panel::SheetMessage;
+use faultline_player::questions::why::WhyMessage;
+use faultline_player::questions::{self, QuestionMessage};
 
 use super::state::State;
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::notice::Notice;
-use crate::page::base::route::Route;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::PlayerMessage;
-use crate::page::player::cx::Effect;
-use crate::page::player::preferences::PreferencesMessage;
-use crate::page::questions::sheet::panel::SheetMessage;
-use crate::page::questions::why::WhyMessage;
-use crate::page::questions::{self, QuestionMessage};
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::learn::LearnMessage;
 use crate::page::sections::learn::repair::RepairMessage;

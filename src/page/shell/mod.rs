@@ -11,5 +11,5 @@ pub(crate) mod navigation;
 pub mod saved;
 pub(crate) mod state;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 pub(crate) mod view;

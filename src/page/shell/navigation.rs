@@ -1,17 +1,17 @@
 //! The ways between the sections and their screens.
 
 use faultline_lab::weak_spots;
-
-use super::state::State;
-use crate::page::base::notice::Notice;
-use crate::page::base::route::Route;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::panel::Coverage;
-use crate::page::player::runs::RunId;
-use crate::page::questions::weak_spots::{
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::panel::Coverage;
+use faultline_player::player::runs::RunId;
+use faultline_player::questions::weak_spots::{
     ShownMap, SpotsMessage, close_weak_spots, map_behind_undo, weak_spots_route,
 };
-use crate::page::questions::why::close_why;
+use faultline_player::questions::why::close_why;
+
+use super::state::State;
 use crate::page::sections::UNKNOWN;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::teach::TeachMessage;

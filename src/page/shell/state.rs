@@ -1,14 +1,14 @@
 //! The whole state of the page. Only the shell knows it: every other part gets itself and a context.
 
 use faultline_engine::words::Lang;
+use faultline_player::base::route::FIRST_LESSON;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::preferences::saved::SavedPreferences;
+use faultline_player::player::run::Run;
+use faultline_player::player::{Player, opening};
 
 use super::saved;
-use crate::page::base::route::FIRST_LESSON;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::cx::PageCx;
-use crate::page::player::preferences::saved::SavedPreferences;
-use crate::page::player::run::Run;
-use crate::page::player::{Player, opening};
 use crate::page::sections::code::YourCode;
 use crate::page::sections::learn::{Learn, Map};
 use crate::page::sections::lesson::classroom::Classroom;

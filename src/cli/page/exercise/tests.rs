@@ -6,6 +6,7 @@ use faultline_kernel::Span;
 use faultline_lessons::LessonState;
 use faultline_lessons::chapters::CHAPTERS;
 use faultline_lessons::exercise::Exercise;
+use faultline_player::base::message::PageMessage;
 use faultline_tiers::sweep;
 use serde_json::json;
 
@@ -15,7 +16,6 @@ use crate::class::exercise::{SolutionCounts, Work};
 use crate::class::goal::{GoalMove, GoalSlide};
 use crate::class::screen::{ClassReport, Shown};
 use crate::cli::page::tests::{Served, status};
-use crate::page::base::message::PageMessage;
 use crate::page::sections::lesson::classroom::Class;
 use crate::page::shell::state::State;
 

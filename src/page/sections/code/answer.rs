@@ -7,17 +7,17 @@ use faultline_arenas::settings::Setting;
 use faultline_engine::script::Unmet;
 use faultline_engine::words::Lang;
 use faultline_lab::repair::RepairAsk;
+use faultline_player::base::notice::Notice;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::own_code;
+use faultline_player::player::run::Run;
+use faultline_player::player::runs::RunId;
+use faultline_player::player::scripts::{self, Trouble};
+use faultline_player::questions::sheet::panel::JobPanel;
+use faultline_player::questions::sheet::slots::slot;
 
 use super::{CodeScreen, YourCode};
-use crate::page::base::notice::Notice;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::cx::PageCx;
-use crate::page::player::own_code;
-use crate::page::player::run::Run;
-use crate::page::player::runs::RunId;
-use crate::page::player::scripts::{self, Trouble};
-use crate::page::questions::sheet::panel::JobPanel;
-use crate::page::questions::sheet::slots::slot;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::repair::checks::{CheckedProgram, Checks};
 

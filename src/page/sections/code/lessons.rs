@@ -1,8 +1,9 @@
 //! Keeps a script as one of the trainer's own lessons.
 
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::notice::Notice;
+
 use super::YourCode;
-use crate::page::base::message::PageMessage;
-use crate::page::base::notice::Notice;
 use crate::page::sections::SectionCx;
 use crate::page::sections::progress::file::is_progress;
 use crate::page::sections::teach::TeachMessage;

@@ -14,10 +14,14 @@ mod texts;
 mod twin;
 pub(crate) mod view;
 
-use faultline_arenas::program::Language;
 use faultline_arenas::settings::Setting;
 use faultline_engine::catalog::Setup;
-use faultline_lab::Command;
+use faultline_player::base::jobs::WorkerNews;
+use faultline_player::base::message::sendable;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::cx::Effect;
+use faultline_player::player::runs::RunId;
 use yew::Html;
 
 use super::learn::repair::checks::Checks;
@@ -25,12 +29,6 @@ use super::lesson::RunScreen;
 use super::lesson::fix::FixMessage;
 use super::lesson::fix::attempts::Subject;
 use super::{Screens, SectionCx};
-use crate::page::base::jobs::WorkerNews;
-use crate::page::base::message::sendable;
-use crate::page::base::route::Route;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::cx::Effect;
-use crate::page::player::runs::RunId;
 use answer::{EditorAnswer, Opened};
 
 /// One editor, with its own runs.
@@ -111,28 +109,6 @@ impl CodeMessage {
             CodeMessage::Mark(_) => Editor::Sql,
             CodeMessage::LeaveExercise => Editor::Python,
             _ => Editor::Script,
-        }
-    }
-}
-
-impl Editor {
-    pub(crate) const ALL: [Editor; 3] = [Editor::Sql, Editor::Python, Editor::Script];
-
-    /// Returns the language that must be loaded before this editor's text can run.
-    fn language(self) -> Option<Language> {
-        match self {
-            Editor::Sql => Some(Language::Sql),
-            Editor::Python => Some(Language::Python),
-            Editor::Script => None,
-        }
-    }
-
-    /// Returns the laboratory command for this editor's text, or `None` for a script, whose answer is its run.
-    pub(crate) fn question(self) -> Option<Command> {
-        match self {
-            Editor::Sql => Some(Command::Grid),
-            Editor::Python => Some(Command::BreakAny),
-            Editor::Script => None,
         }
     }
 }

@@ -1,12 +1,12 @@
 //! The saved state of Your code. Typed texts have their own records, and sheets are recomputed.
 
+use faultline_player::base::section::Editor;
+use faultline_player::player::runs::RunId;
 use serde::{Deserialize, Serialize};
 
 use super::YourCode;
 use super::answer::EditorAnswer;
 use super::twin::read_settings;
-use crate::page::base::section::Editor;
-use crate::page::player::runs::RunId;
 use crate::page::sections::SectionCx;
 
 /// The editors' saved state. Each array has one item per editor, and the numbers are run indices.

@@ -2,18 +2,19 @@
 
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
+use faultline_player::base::section::Editor;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::run::Run;
+use faultline_player::player::scripts;
+use faultline_player::questions::share::SharePanel;
+use faultline_player::questions::sheet::panel::JobPanel;
+use faultline_player::widgets::context::use_lang;
 use yew::prelude::*;
 
 use super::YourCode;
-use crate::page::base::section::Editor;
-use crate::page::player::cx::PageCx;
-use crate::page::player::run::Run;
-use crate::page::player::scripts;
-use crate::page::questions::share::SharePanel;
-use crate::page::questions::sheet::panel::JobPanel;
 use crate::page::sections::Screens;
+use crate::page::sections::code::view::words::main_button;
 use crate::page::sections::learn::repair::checks::CheckedProgram;
-use crate::page::widgets::context::use_lang;
 
 const EDITED: Text = Text::new(
     "You have edited the text since this answer, so the link has the earlier text. To share the new one, press “{}” first.",
@@ -82,7 +83,7 @@ pub(crate) fn ShareAnswer(ShareAnswerProps { answer }: &ShareAnswerProps) -> Htm
     html! {
         <>
             if answer.is_edited {
-                <p class="local" role="note">{ fill(EDITED.say(lang), &[answer.editor.main_button(lang)]) }</p>
+                <p class="local" role="note">{ fill(EDITED.say(lang), &[main_button(answer.editor, lang)]) }</p>
             }
             <SharePanel run={Run::clone(&run)} {lang} />
         </>

@@ -4,15 +4,15 @@ use faultline_arenas::program::{Language, recipes, transfer};
 use faultline_arenas::wallet;
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::run::Run;
+use faultline_player::player::runs::RunId;
+use faultline_player::player::scripts;
 
 use super::YourCode;
 use super::answer::Opened;
 use super::examples::{examples, is_built_in};
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::cx::PageCx;
-use crate::page::player::run::Run;
-use crate::page::player::runs::RunId;
-use crate::page::player::scripts;
 use crate::page::sections::SectionCx;
 
 /// A spare text as its editor offers it.

@@ -1,23 +1,12 @@
 //! Opens a built-in protocol's twin, its runnable Python or SQL, in an editor with the settings of the current run.
 
-use faultline_arenas::program::Language;
 use faultline_arenas::settings::Setting;
 use faultline_engine::catalog::{self, Setup};
+use faultline_player::base::section::Editor;
 
 use super::YourCode;
-use crate::page::base::section::Editor;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::fix::attempts::Subject;
-
-impl Editor {
-    pub(crate) fn of_twin(twin: &Setup) -> Editor {
-        if twin.entry.knobs.language() == Some(Language::Sql) {
-            Editor::Sql
-        } else {
-            Editor::Python
-        }
-    }
-}
 
 /// Reads an editor's saved settings, such as `workers 3`. Unknown ones are left out.
 pub(super) fn read_settings(editor: Editor, saved: &[String]) -> Vec<Setting> {

@@ -1,12 +1,12 @@
 //! A learner's answers and work on goals, as they outlast the run of their lesson.
 
 use faultline_lessons::{Bookmark, LessonState, chapters};
+use faultline_player::base::section::Section;
+use faultline_player::player::run::Run;
+use faultline_player::player::runs::RunId;
 use serde::{Deserialize, Serialize};
 
 use super::goal_work::GoalWork;
-use crate::page::base::section::Section;
-use crate::page::player::run::Run;
-use crate::page::player::runs::RunId;
 use crate::page::sections::SectionCx;
 use crate::page::sections::progress::Progress;
 use crate::page::sections::progress::item::{Item, set};

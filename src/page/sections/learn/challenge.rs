@@ -2,12 +2,12 @@
 
 use faultline_lab::message::{FromWorker, Topic};
 use faultline_lab::{Ask, Command};
+use faultline_player::base::jobs::WorkerNews;
+use faultline_player::base::section::Section;
+use faultline_player::player::challenge::Challenge;
+use faultline_player::questions::sheet::slots::slot;
 
 use super::Learn;
-use crate::page::base::jobs::WorkerNews;
-use crate::page::base::section::Section;
-use crate::page::player::challenge::Challenge;
-use crate::page::questions::sheet::slots::slot;
 use crate::page::sections::SectionCx;
 
 impl Learn {

@@ -2,12 +2,12 @@
 
 use faultline_lessons::plan::Plan;
 use faultline_lessons::reading_paths::ReadingPath;
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::notice::Deleted;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
 
 use super::Learn;
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::notice::Deleted;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::progress::Progress;
 use crate::page::sections::{Screens, SectionCx};

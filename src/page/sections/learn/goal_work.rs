@@ -1,11 +1,10 @@
 //! A learner's tries and win at a lesson's goal, as they outlast the run of that lesson.
 
 use faultline_lessons::{GoalTry, LessonState};
-use serde::{Deserialize, Serialize};
-
-use crate::page::player::saved_timeline::{
+use faultline_player::player::saved_timeline::{
     Replayed, SavedTimeline, restore_timeline, save_timeline,
 };
+use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(crate) struct GoalWork {

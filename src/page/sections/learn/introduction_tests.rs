@@ -9,11 +9,11 @@ use faultline_engine::script::judge;
 use faultline_engine::words::Lang;
 use faultline_engine::{Script, Timeline};
 use faultline_lessons::{LESSONS, Lesson, LessonState, Side};
+use faultline_player::base::message::PageMessage;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::scripts;
 use faultline_tiers::sweep;
 
-use crate::page::base::message::PageMessage;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::scripts;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::shell::saved;
 use crate::page::shell::state::State;

@@ -21,6 +21,11 @@ pub(crate) mod view;
 
 use faultline_engine::words::Text;
 use faultline_lessons::levels::Level;
+use faultline_player::base::jobs::{Job, WorkerNews};
+use faultline_player::base::message::sendable;
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
 use yew::Html;
 
 use super::crumb::crumb;
@@ -28,11 +33,7 @@ use super::lesson::RunScreen;
 use super::teach::homework;
 use super::teach::homework::view::student;
 use super::{Screens, SectionCx, UNKNOWN, front_page};
-use crate::page::base::jobs::{Job, WorkerNews};
-use crate::page::base::message::sendable;
-use crate::page::base::notice::Notice;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
+use crate::page::sections::learn::repair::level_route;
 use repair::checks::Checks;
 use stops::Stop;
 use table::{TableMessage, TableSubject, Tables};
@@ -176,7 +177,7 @@ impl Screens for Learn {
                 (route, homework::view::TITLE.say(lang).into())
             }
             LearnScreen::Level(level) => {
-                (Route::level(level), [level.title.say(lang), repair::TITLE.say(lang)].join(" · "))
+                (level_route(level), [level.title.say(lang), repair::TITLE.say(lang)].join(" · "))
             }
             _ => front_page(cx),
         }

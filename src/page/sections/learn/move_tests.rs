@@ -5,12 +5,12 @@ use faultline_engine::run::turns::has_turn;
 use faultline_engine::words::Lang;
 use faultline_kernel::{Action, NodeId, Span};
 use faultline_lessons::{LESSONS, TryReport};
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::section::Section;
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::free_play::moves::FreePlayMessage;
 use faultline_tiers::sweep;
 
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::section::Section;
-use crate::page::player::PlayerMessage;
-use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::your_turn::Grip;
 use crate::page::shell::saved::{restore, save};

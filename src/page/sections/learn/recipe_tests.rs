@@ -4,10 +4,10 @@ use faultline_engine::Instruction;
 use faultline_engine::words::Lang;
 use faultline_kernel::{Action, NodeId, Span};
 use faultline_lessons::{AS_PUBLISHED, LESSONS, Side};
+use faultline_player::base::message::PageMessage;
+use faultline_player::player::scripts;
 use faultline_tiers::sweep;
 
-use crate::page::base::message::PageMessage;
-use crate::page::player::scripts;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::shell::saved;
 use crate::page::shell::state::State;

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use faultline_lessons::{AS_PUBLISHED, Lesson, chapters};
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::route::{FIRST_LESSON, Route};
+use faultline_player::base::section::Section;
+use faultline_player::player::run::Opener;
+use faultline_player::player::runs::RunId;
 use serde::{Deserialize, Serialize};
 
 use super::Learn;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::route::{FIRST_LESSON, Route};
-use crate::page::base::section::Section;
-use crate::page::player::run::Opener;
-use crate::page::player::runs::RunId;
 use crate::page::sections::lesson::{LessonMessage, RunScreen};
 use crate::page::sections::progress::Progress;
 use crate::page::sections::progress::item::Item;

@@ -1,17 +1,17 @@
 use faultline_engine::words::Lang;
 use faultline_lessons::reading_paths::READING_PATHS;
 use faultline_lessons::{AS_PUBLISHED, chapters};
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::route::{FIRST_LESSON, Route};
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::encoding::decode;
+use faultline_player::player::free_play::moves::FreePlayMessage;
 use faultline_tiers::by_tier;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
 use super::LearnMessage;
 use super::stops::Stop;
-use crate::encoding::decode;
-use crate::page::base::message::PageMessage;
-use crate::page::base::route::{FIRST_LESSON, Route};
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::progress::file::{Added, FileError};

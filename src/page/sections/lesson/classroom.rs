@@ -3,6 +3,8 @@
 use faultline_lessons::Responses;
 use faultline_lessons::exercise::ExerciseKind;
 use faultline_lessons::plan::Plan;
+use faultline_player::base::message::sendable;
+use faultline_player::base::route::Route;
 
 use super::RunScreen;
 use super::countdown::Countdown;
@@ -10,8 +12,6 @@ use super::exercise::Exercises;
 use super::leading::Following;
 use super::turning::AgendaItem;
 use crate::class::results::Cohort;
-use crate::page::base::message::sendable;
-use crate::page::base::route::Route;
 use crate::page::sections::SectionCx;
 
 #[derive(Clone, Default, PartialEq)]

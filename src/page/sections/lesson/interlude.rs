@@ -1,10 +1,10 @@
 //! Next and Previous among a part's interludes, and from an attempt at a goal.
 
 use faultline_lessons::{Interlude, LessonState};
+use faultline_player::player::cx::PageCx;
 
 use super::RunScreen;
 use crate::class::lead::{QuestionPhase, SlidePosition};
-use crate::page::player::cx::PageCx;
 use crate::page::sections::SectionCx;
 
 impl RunScreen {

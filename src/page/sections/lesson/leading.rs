@@ -7,15 +7,15 @@ use faultline_lab::json;
 use faultline_lessons::GoalRecord;
 use faultline_lessons::exercise::Exercise;
 use faultline_lessons::plan::Plan;
+use faultline_player::base::choices::Dialog;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
 
 use super::classroom::Class;
 use super::{LessonMessage, RunScreen};
 use crate::class::lead::{Lead, Position};
 use crate::class::screen::{ClassReport, Shown};
-use crate::page::base::choices::Dialog;
-use crate::page::base::message::PageMessage;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use crate::page::sections::SectionCx;
 use crate::page::sections::teach::TeachMessage;
 

@@ -1,10 +1,11 @@
 //! Decides where Next and Previous lead, in a lesson and in a presentation. Elsewhere they go by key moments.
 
+use faultline_player::base::notice::Notice;
+use faultline_player::player::run::Run;
+
 use super::RunScreen;
 use crate::class::goal::GoalSlide;
 use crate::class::lead::SlidePosition;
-use crate::page::base::notice::Notice;
-use crate::page::player::run::Run;
 use crate::page::sections::SectionCx;
 
 /// The control with which Next or Previous was pressed.

@@ -3,16 +3,16 @@
 use std::sync::Arc;
 
 use faultline_lessons::{Bookmark, Lesson, LessonState};
+use faultline_player::base::notice::Notice;
+use faultline_player::base::section::Section;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::film::Film;
+use faultline_player::player::run::Run;
+use faultline_player::player::runs::RunId;
 
 use super::RunScreen;
 use crate::class::lead::{QuestionPhase, SlidePosition};
 use crate::class::screen::Phase;
-use crate::page::base::notice::Notice;
-use crate::page::base::section::Section;
-use crate::page::player::cx::PageCx;
-use crate::page::player::film::Film;
-use crate::page::player::run::Run;
-use crate::page::player::runs::RunId;
 use crate::page::sections::SectionCx;
 
 /// Creates a lesson's run at its cover, or at its first part if it has no cover. With `still`, the

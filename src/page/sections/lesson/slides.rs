@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::plan::{Extra, Plan, Slide};
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
 
 use super::RunScreen;
 use crate::class::lead::SlidePosition;
 use crate::class::results::{ROWS_PER_SLIDE, hardest_first};
-use crate::page::base::notice::Notice;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use crate::page::sections::SectionCx;
 
 pub(crate) const TITLE: Text = Text::new("How payment systems lose money", "支付系统是怎样丢钱的");

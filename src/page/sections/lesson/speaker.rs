@@ -4,6 +4,7 @@ use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Text, fix as words};
 use faultline_lessons::LessonState;
 use faultline_lessons::plan::{Extra, Slide};
+use faultline_player::questions::fixes::view::TITLE as FIX_IT;
 
 use super::RunScreen;
 use super::view::screen::{NEXT, PREVIOUS};
@@ -11,7 +12,6 @@ use crate::class::goal::GoalSlide;
 use crate::class::lead::FixSlide;
 use crate::class::results::Tally;
 use crate::class::screen::Phase;
-use crate::page::questions::fixes::view::TITLE as FIX_IT;
 use crate::page::sections::SectionCx;
 
 const OPENING: Text = Text::new("The opening", "开场");

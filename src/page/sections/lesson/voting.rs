@@ -6,13 +6,13 @@ use faultline_lessons::exercise::Exercise;
 use faultline_lessons::listings::Listings;
 use faultline_lessons::plan::Slide;
 use faultline_lessons::{Interlude, LessonState};
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
 
 use super::RunScreen;
 use crate::class::lead::QuestionPhase;
 use crate::class::results::Tally;
 use crate::class::screen::{Bilingual, Phase, Shown};
-use crate::page::base::notice::Notice;
-use crate::page::base::route::Route;
 use crate::page::sections::SectionCx;
 use crate::page::sections::teach::course::course_link;
 

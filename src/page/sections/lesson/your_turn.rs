@@ -5,12 +5,12 @@ use faultline_engine::Instruction;
 use faultline_engine::run::turns;
 use faultline_kernel::{Action, Span};
 use faultline_lessons::LessonState;
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::free_play::moves::FreePlayMessage;
 
 use super::RunScreen;
 use super::next::PressedBy;
-use crate::page::player::PlayerMessage;
-use crate::page::player::cx::PageCx;
-use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::sections::SectionCx;
 
 /// The shortest press that counts as a hold. After a shorter press, the fault lasts as long as in the lesson.

@@ -2,8 +2,8 @@
 
 use faultline_arenas::descriptor::Guarantee;
 use faultline_engine::catalog::{self, Entry};
+use faultline_player::base::route::find_protocol;
 
-use crate::page::base::route::find_protocol;
 use crate::page::sections::learn::find::Found;
 
 pub(super) fn guarantee(entry: &Entry) -> Option<&'static Guarantee> {
@@ -24,12 +24,12 @@ pub(super) fn protocols_in(found: &Found) -> Vec<&'static Entry> {
 mod tests {
     use faultline_arenas::settings::Value;
     use faultline_engine::words::Lang;
+    use faultline_player::base::message::PageMessage;
+    use faultline_player::player::free_play;
+    use faultline_player::player::free_play::moves::FreePlayMessage;
+    use faultline_player::player::run::Run;
 
     use super::*;
-    use crate::page::base::message::PageMessage;
-    use crate::page::player::free_play;
-    use crate::page::player::free_play::moves::FreePlayMessage;
-    use crate::page::player::run::Run;
     use crate::page::sections::playground::PlaygroundMessage;
     use crate::page::shell::state::State;
 

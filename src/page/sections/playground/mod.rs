@@ -8,21 +8,21 @@ mod tests;
 pub(crate) mod view;
 
 use faultline_engine::words::{self, Text};
+use faultline_player::base::jobs::WorkerNews;
+use faultline_player::base::message::sendable;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::cx::Effect;
+use faultline_player::player::free_play::without_story;
+use faultline_player::player::runs::RunId;
+use faultline_player::questions::explore::tool;
+use faultline_player::widgets::context::{Link, way_back};
 use yew::prelude::*;
 
 use super::crumb::ALL_PROTOCOLS;
 use super::learn::table::{TableMessage, TableSubject, Tables};
 use super::lesson::RunScreen;
 use super::{Screens, SectionCx, front_page};
-use crate::page::base::jobs::WorkerNews;
-use crate::page::base::message::sendable;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::cx::Effect;
-use crate::page::player::free_play::without_story;
-use crate::page::player::runs::RunId;
-use crate::page::questions::explore::tool;
-use crate::page::widgets::context::{Link, way_back};
 use draft::{DraftMessage, OpenDraft};
 use rush::{Rush, RushMessage};
 

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use faultline_lessons::own;
 use faultline_lessons::plan::Plan;
+use faultline_player::base::notice::{Deleted, Notice};
 use serde::{Deserialize, Serialize};
 
 use super::item::{Course, Item};
-use crate::page::base::notice::{Deleted, Notice};
 use crate::page::sections::SectionCx;
 
 pub(super) const KEPT_DAYS: u64 = 30;

@@ -4,13 +4,13 @@ use faultline_engine::script::MOST_BYTES;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::json;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::encoding::ReadError;
 use serde::{Deserialize, Serialize};
 
 use super::Progress;
 use super::item::Item;
-use crate::encoding::ReadError;
-use crate::page::base::route::Route;
-use crate::page::base::section::{Editor, Section};
 use crate::page::sections::SectionCx;
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::learn::LearnMessage;

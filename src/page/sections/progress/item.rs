@@ -3,6 +3,7 @@
 use faultline_lab::json;
 use faultline_lessons::plan::Plan;
 use faultline_lessons::{find, own};
+use faultline_player::base::section::Editor;
 use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh3::xxh3_64;
 
@@ -10,7 +11,6 @@ use super::Progress;
 use super::bin::Deletion;
 use crate::class::exercise::Work;
 use crate::class::results::Tally;
-use crate::page::base::section::Editor;
 use crate::page::sections::SectionCx;
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::learn::answers::Answer;

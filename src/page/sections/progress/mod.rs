@@ -20,6 +20,7 @@ use faultline_kernel::sorted;
 use faultline_lessons::Bookmark;
 use faultline_lessons::drafts::FirstDraft;
 use faultline_lessons::plan::Plan;
+use faultline_player::player::cx::FixEvent;
 
 use super::SectionCx;
 use super::learn::course::Score;
@@ -31,7 +32,6 @@ use super::playground::draft::progress::DraftProgress;
 use super::teach::homework::Homework;
 use super::teach::homework::marking::Marking;
 use crate::class::results::Tally;
-use crate::page::player::cx::FixEvent;
 use bin::Deletion;
 use file::{Added, FileError};
 use history::History;

@@ -6,13 +6,12 @@
 use std::cell::{Cell, OnceCell};
 
 use faultline_engine::words::Text;
+use faultline_player::widgets::browser::HAS_RETURNED;
+use faultline_player::widgets::context::use_lang;
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::JsCast;
 use yew::platform::spawn_local;
 use yew::prelude::*;
-
-use crate::page::widgets::browser::HAS_RETURNED;
-use crate::page::widgets::context::use_lang;
 
 const WARNING: Text = Text::new(
     "Safari deletes this after seven days without a visit, and other browsers may when space runs low. Save your progress as a file.",

@@ -4,21 +4,21 @@ use std::rc::Rc;
 
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::message::{PageMessage, StorageMessage};
+use faultline_player::base::notice::Deleted;
+use faultline_player::widgets::busy;
+use faultline_player::widgets::context::{on_click, send, use_lang};
+use faultline_player::widgets::download::address_of;
+use faultline_player::widgets::files::{self, MOST_WORK_MB, take_chosen};
+use faultline_player::widgets::icons::{Icon, icon};
 use web_sys::{Element, File};
 use yew::prelude::*;
 
 use super::bin::KEPT_DAYS;
 use super::file::{self, Added, FileError};
 use super::storage_warning::StorageWarning;
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::message::{PageMessage, StorageMessage};
-use crate::page::base::notice::Deleted;
 use crate::page::sections::SectionCx;
-use crate::page::widgets::busy;
-use crate::page::widgets::context::{on_click, send, use_lang};
-use crate::page::widgets::download::address_of;
-use crate::page::widgets::files::{self, MOST_WORK_MB, take_chosen};
-use crate::page::widgets::icons::{Icon, icon};
 
 const KEPT: Text = Text::new(
     "One file has all your work: progress, answers, drafts, code, courses, own lessons, results and hand-ins.",

@@ -9,11 +9,11 @@ use faultline_engine::link::{self, End};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
 use faultline_lessons::{Lesson, own};
+use faultline_player::base::notice::Notice;
+use faultline_player::player::say;
+use faultline_player::player::scripts::{self, Trouble};
 
 use crate::class::lead::SlidePosition;
-use crate::page::base::notice::Notice;
-use crate::page::player::say;
-use crate::page::player::scripts::{self, Trouble};
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::turning::AgendaItem;
 use crate::page::sections::progress::Progress;
@@ -182,10 +182,10 @@ pub(crate) fn check_lesson(lang: Lang, text: &str) -> Result<&'static Arc<Lesson
 #[cfg(test)]
 mod tests {
     use faultline_lessons::plan::{Extra, FORTY_FIVE_MINUTES, TWO_HOURS};
+    use faultline_player::base::choices::DisplayMode;
+    use faultline_player::base::message::PageMessage;
 
     use super::*;
-    use crate::page::base::choices::DisplayMode;
-    use crate::page::base::message::PageMessage;
     use crate::page::sections::lesson::LessonMessage;
     use crate::page::sections::lesson::classroom::ClassMessage;
     use crate::page::sections::teach::TeachMessage;

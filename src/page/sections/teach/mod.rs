@@ -12,17 +12,17 @@ use std::sync::Arc;
 use faultline_engine::words::Text;
 use faultline_lessons::plan::Plan;
 use faultline_lessons::{Lesson, find, own, text};
+use faultline_player::base::choices::{Dialog, DisplayMode};
+use faultline_player::base::message::sendable;
+use faultline_player::base::notice::{Deleted, Notice};
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
 use yew::Html;
 
 use super::code::CodeMessage;
 use super::lesson::RunScreen;
 use super::{Screens, SectionCx, UNKNOWN, front_page};
 use crate::class::lead::SlidePosition;
-use crate::page::base::choices::{Dialog, DisplayMode};
-use crate::page::base::message::sendable;
-use crate::page::base::notice::{Deleted, Notice};
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use course::check_lesson;
 use editor::{EditorMessage, SlideEditor};
 

@@ -4,6 +4,13 @@ use faultline_engine::link;
 use faultline_engine::words::Lang;
 use faultline_lessons::exercise::Exercise;
 use faultline_lessons::plan::{Plan, Slide, TWO_HOURS};
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::free_play::moves::FreePlayMessage;
 
 use super::TeachMessage;
 use super::course::{agenda, course_link};
@@ -11,20 +18,13 @@ use super::editor::EditorMessage;
 use crate::class::lead::{QuestionPhase, SlidePosition};
 use crate::class::results::hardest_first;
 use crate::class::screen::Phase;
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::message::PageMessage;
-use crate::page::base::notice::Notice;
-use crate::page::base::route::Route;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::PlayerMessage;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::run_link::tests::shows;
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::lesson::speaker::prompt;
 use crate::page::shell::saved;
 use crate::page::shell::state::State;
+use crate::page::shell::tests::player::run_link::shows;
 
 const MINE: &str = "title Mine\nrun lock/none\nat 0s submit order 42\nplay 2 steps\nsay One.\n\
     ask charges How often is Alice charged?\ngiven Nothing fails.\njudged at the end\nbecause Only one worker is asked.\n\

@@ -5,16 +5,16 @@
 
 use faultline_lab::json;
 use faultline_lessons::Bookmark;
+use faultline_player::base::notice::{Part, Unreadable};
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::preferences::saved::SavedPreferences;
+use faultline_player::player::saved_timeline::SavedTimeline;
 use serde::{Deserialize, Serialize};
 
 use super::released::version2;
 use super::run::SavedRun;
 use crate::class::lead::{QuestionPhase, SlidePosition};
 use crate::class::results::{Cohort, Tally};
-use crate::page::base::notice::{Part, Unreadable};
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::preferences::saved::SavedPreferences;
-use crate::page::player::saved_timeline::SavedTimeline;
 use crate::page::sections::code::saved::SavedEditors;
 use crate::page::sections::learn::course::Score;
 use crate::page::sections::learn::stops::Stops;

@@ -7,6 +7,16 @@ use faultline_arenas::program;
 use faultline_engine::link::{PREFIX, unpack};
 use faultline_engine::words::Lang;
 use faultline_lessons::plan::Plan;
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Editor;
+use faultline_player::player::preferences::PreferencesMessage;
+use faultline_player::questions::picture_link::split_address;
+use faultline_player::widgets::browser::{self, HAS_RETURNED};
+use faultline_player::widgets::busy::{Activity, Busy};
+use faultline_player::widgets::context::send;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::{Interval, Timeout};
 use web_sys::{Event, Storage};
@@ -14,20 +24,10 @@ use yew::prelude::*;
 
 use super::Suspects;
 use super::tab::{Store, Tab};
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::message::PageMessage;
-use crate::page::base::notice::Notice;
-use crate::page::base::route::Route;
-use crate::page::base::section::Editor;
-use crate::page::player::preferences::PreferencesMessage;
-use crate::page::questions::picture_link::split_address;
 use crate::page::sections::code::CodeMessage;
 use crate::page::shell::saved;
 use crate::page::shell::state::State;
 use crate::page::shell::view::history;
-use crate::page::widgets::browser::{self, HAS_RETURNED};
-use crate::page::widgets::busy::{Activity, Busy};
-use crate::page::widgets::context::send;
 
 /// The storage key for a session that could not be fully restored.
 const ASIDE: &str = "faultline-unreadable";

@@ -6,9 +6,9 @@ use std::mem::swap;
 
 use faultline_kernel::sorted;
 use faultline_lab::json;
+use faultline_player::base::notice::Part;
 
 use super::format::{Record, Session, Workspace};
-use crate::page::base::notice::Part;
 
 fn read(text: &str) -> Session {
     Session::read(text).unwrap_or_default()

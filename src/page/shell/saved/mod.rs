@@ -23,17 +23,17 @@ use faultline_engine::script::MOST_BYTES;
 use faultline_lessons::Lesson;
 use faultline_lessons::exercise::Exercise;
 use faultline_lessons::plan::Plan;
+use faultline_player::base::notice::{Notice, Part, Unreadable};
+use faultline_player::base::route::Route;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::challenge::Challenge;
+use faultline_player::player::run::Run;
+use faultline_player::player::runs::RunId;
+use faultline_player::player::saved_timeline::{Replayed, restore_timeline};
+use faultline_player::player::scripts;
 
 use super::state::State;
 use crate::class::lead::QuestionPhase;
-use crate::page::base::notice::{Notice, Part, Unreadable};
-use crate::page::base::route::Route;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::challenge::Challenge;
-use crate::page::player::run::Run;
-use crate::page::player::runs::RunId;
-use crate::page::player::saved_timeline::{Replayed, restore_timeline};
-use crate::page::player::scripts;
 use crate::page::sections::SectionCx;
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::code::saved::SavedEditors;
@@ -162,7 +162,7 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
     let mut shows_whole_run = true;
     for record in &session.records {
         if let Record::Preferences(saved) = record {
-            saved.with_inspect_tab().restore(&mut state.cx.preferences);
+            released::with_inspect_tab(saved).restore(&mut state.cx.preferences);
             shows_whole_run = saved.fit.unwrap_or(true);
         }
     }

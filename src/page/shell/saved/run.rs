@@ -4,15 +4,15 @@ use std::sync::Arc;
 
 use faultline_engine::{By, Timeline};
 use faultline_lessons::{Bookmark, GoalTry, Lesson, LessonState};
+use faultline_player::base::section::Section;
+use faultline_player::player::free_play::Guide;
+use faultline_player::player::run::Run;
+use faultline_player::player::saved_timeline::{
+    Replayed, SavedTimeline, restore_timeline, save_timeline,
+};
 use serde::{Deserialize, Serialize};
 
 use super::released::AnyLesson;
-use crate::page::base::section::Section;
-use crate::page::player::free_play::Guide;
-use crate::page::player::run::Run;
-use crate::page::player::saved_timeline::{
-    Replayed, SavedTimeline, restore_timeline, save_timeline,
-};
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct SavedRun {

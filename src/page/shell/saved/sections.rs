@@ -1,11 +1,11 @@
 //! Saves and restores what each section shows.
 
 use faultline_kernel::NodeId;
+use faultline_player::base::section::Section;
+use faultline_player::player::runs::RunId;
 
 use super::format::{SavedDesk, SavedScreen, SlidesTurned, Workspace};
 use crate::class::lead::QuestionPhase;
-use crate::page::base::section::Section;
-use crate::page::player::runs::RunId;
 use crate::page::shell::state::State;
 
 pub(super) fn screen_of(state: &State, section: Section) -> SavedScreen {

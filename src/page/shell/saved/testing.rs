@@ -6,12 +6,12 @@ use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
 use faultline_engine::words::Lang;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::player::cx::Effect;
+use faultline_player::player::runs::RunId;
 
 use super::restore;
 use super::tab::{Store, Tab};
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::player::cx::Effect;
-use crate::page::player::runs::RunId;
 use crate::page::shell::state::State;
 
 #[derive(Clone, Default)]

@@ -3,6 +3,10 @@
 use faultline_engine::words::Lang;
 use faultline_engine::{BranchId, Instruction};
 use faultline_kernel::{Action, NodeId};
+use faultline_player::base::message::PageMessage;
+use faultline_player::player::challenge::broken_at_the_end;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::{PlayerMessage, scripts};
 use faultline_tiers::by_tier;
 use proptest::prelude::*;
 
@@ -10,10 +14,6 @@ use super::tab::{SESSION, Store};
 use super::testing::{Browser, nth_run, show_nth_run, shown_index};
 use super::*;
 use crate::mutated::mutated;
-use crate::page::base::message::PageMessage;
-use crate::page::player::challenge::broken_at_the_end;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::{PlayerMessage, scripts};
 use crate::page::sections::learn::LearnMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::progress::item::Item;
@@ -229,7 +229,8 @@ fn what_cannot_be_read_is_told() {
     let page = restore(&good.replacen("run lock/redis", "run lock/gone!", 2), fresh()).unwrap();
     assert_eq!((lost(&page), page.cx.runs.count()), (vec![Part::Run(0)], 1));
     assert!(page.typed_in(Editor::Script).unwrap().contains("run lock/gone!\n"));
-    let said = crate::page::player::say::notice(Lang::En, &[], page.cx.notice().as_ref().unwrap());
+    let said =
+        faultline_player::player::say::notice(Lang::En, &[], page.cx.notice().as_ref().unwrap());
     assert!(
         said.contains("read: run 1. The script of run 1 is under Your code › Script."),
         "{said}"

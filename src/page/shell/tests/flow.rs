@@ -5,14 +5,14 @@ use faultline_engine::words::narrate::caption;
 use faultline_engine::{Instruction, Script};
 use faultline_kernel::{Action, NodeId, TimerChange};
 use faultline_lessons::LESSONS;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::notice::Notice;
+use faultline_player::player::film::FILMS;
+use faultline_player::player::flow::Hold;
+use faultline_player::player::{PlayerMessage, scripts};
 use faultline_tiers::{by_tier, is_thorough};
 
 use super::player::crash;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::notice::Notice;
-use crate::page::player::film::FILMS;
-use crate::page::player::flow::Hold;
-use crate::page::player::{PlayerMessage, scripts};
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::shell::state::State;
 

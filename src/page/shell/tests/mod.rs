@@ -3,5 +3,6 @@
 mod flow;
 mod lasting;
 mod navigation;
-mod player;
+pub(crate) mod player;
+pub(crate) mod questions;
 mod wander;

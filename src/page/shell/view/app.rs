@@ -1,6 +1,18 @@
 //! The shell: the bar, and the open section's home or the player.
 
 use faultline_engine::words::{Lang, narrate};
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::section::Section;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::flow::Leg;
+use faultline_player::player::{Player, PlayerMessage};
+use faultline_player::questions::comparison::list_view::rival_list;
+use faultline_player::questions::sheet::panel::JobPanel;
+use faultline_player::questions::sheet::view::{use_sheet_focus, use_sight_of_visit};
+use faultline_player::questions::weak_spots::ShownMap;
+use faultline_player::questions::weak_spots::view::WeakSpotsScreen;
+use faultline_player::widgets::context::send;
+use faultline_player::widgets::{browser, busy};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -16,23 +28,11 @@ use super::speaker::use_speaker;
 use super::store::use_store;
 use super::toast::{toast, use_news};
 use super::worker::use_worker;
-use crate::page::base::message::PageMessage;
-use crate::page::base::section::Section;
-use crate::page::player::cx::PageCx;
-use crate::page::player::flow::Leg;
-use crate::page::player::{Player, PlayerMessage};
-use crate::page::questions::comparison::list_view::rival_list;
-use crate::page::questions::sheet::panel::JobPanel;
-use crate::page::questions::sheet::view::{use_sheet_focus, use_sight_of_visit};
-use crate::page::questions::weak_spots::ShownMap;
-use crate::page::questions::weak_spots::view::WeakSpotsScreen;
 use crate::page::sections::learn::view::progress::use_dropped_progress;
 use crate::page::sections::teach::view::class::use_class;
 use crate::page::sections::teach::view::connection::{ClassConnection, is_trainer};
 use crate::page::shell::saved::local_storage::{self, use_address, use_autosave};
 use crate::page::shell::state::State;
-use crate::page::widgets::context::send;
-use crate::page::widgets::{browser, busy};
 
 #[derive(Properties, PartialEq)]
 pub struct AppProps {

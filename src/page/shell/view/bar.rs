@@ -1,16 +1,16 @@
 //! The bar at the top: the four sections, Share, language, theme and help.
 
 use faultline_engine::words::{Lang, Text};
+use faultline_player::base::choices::{Dialog, Theme};
+use faultline_player::base::message::PageMessage;
+use faultline_player::player::preferences::PreferencesMessage;
+use faultline_player::questions::share::SHARE;
+use faultline_player::widgets::context::{Link, on_click};
+use faultline_player::widgets::icons::{self, Icon, icon};
 use yew::prelude::*;
 
 use super::help::HELP;
-use crate::page::base::choices::{Dialog, Theme};
-use crate::page::base::message::PageMessage;
-use crate::page::player::preferences::PreferencesMessage;
-use crate::page::questions::share::SHARE;
 use crate::page::shell::state::State;
-use crate::page::widgets::context::{Link, on_click};
-use crate::page::widgets::icons::{self, Icon, icon};
 
 const SECTIONS: Text = Text::new("Places", "主导航");
 const THEME_AUTO: Text = Text::new("Same as system", "跟随系统");

@@ -2,23 +2,25 @@
 
 use faultline_engine::words::terms::{GLOSSARY_TITLE, NOT_MODELLED};
 use faultline_engine::words::{self, Lang, Text};
+use faultline_player::base::choices::{Dialog, DisplayMode};
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::section::Section;
+use faultline_player::player::see_as::asked_see_as;
+use faultline_player::player::settings::form::{SETTINGS, settings};
+use faultline_player::player::view::board::BoardProps;
+use faultline_player::questions::comparison::compared;
+use faultline_player::questions::comparison::view::ShareComparison;
+use faultline_player::questions::share::see_as::ShareSeeAs;
+use faultline_player::questions::share::{SHARE, SharePanel};
+use faultline_player::questions::weak_spots::ShownMap;
+use faultline_player::questions::weak_spots::view::ShareMap;
+use faultline_player::questions::why::share::ShareWhy;
+use faultline_player::questions::why::{OpenWhy, asked_why};
+use faultline_player::widgets::context::sender;
+use faultline_player::widgets::modal::Modal;
 use yew::prelude::*;
 
 use super::help::{GlossaryList, HELP, help};
-use crate::page::base::choices::{Dialog, DisplayMode};
-use crate::page::base::message::PageMessage;
-use crate::page::base::section::Section;
-use crate::page::player::see_as::asked_see_as;
-use crate::page::player::settings::form::{SETTINGS, settings};
-use crate::page::player::view::board::BoardProps;
-use crate::page::questions::comparison::compared;
-use crate::page::questions::comparison::view::ShareComparison;
-use crate::page::questions::share::see_as::ShareSeeAs;
-use crate::page::questions::share::{SHARE, SharePanel};
-use crate::page::questions::weak_spots::ShownMap;
-use crate::page::questions::weak_spots::view::ShareMap;
-use crate::page::questions::why::share::ShareWhy;
-use crate::page::questions::why::{OpenWhy, asked_why};
 use crate::page::sections::code::run_lesson::view::MakeLesson;
 use crate::page::sections::code::share::ShareAnswer;
 use crate::page::sections::playground::rush;
@@ -27,8 +29,6 @@ use crate::page::sections::teach::editor;
 use crate::page::sections::teach::view::agenda::{GO_TO, course_choice, slide_list};
 use crate::page::sections::teach::view::class::{self, Invitation};
 use crate::page::shell::state::State;
-use crate::page::widgets::context::sender;
-use crate::page::widgets::modal::Modal;
 
 const MAKE_LESSON: Text = Text::new("Make a lesson of this run", "把这次运行做成一课");
 

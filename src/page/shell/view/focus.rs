@@ -1,13 +1,15 @@
 //! Tells `widgets::focus` when a new screen appears.
 
+use faultline_player::questions::weak_spots::{ShownMap, map_behind_undo};
+use faultline_player::widgets::focus::{
+    FOCUSED, focus_next, focus_without_scrolling, follow, next,
+};
 use gloo::events::EventListener;
 use gloo::utils::document;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::questions::weak_spots::{ShownMap, map_behind_undo};
 use crate::page::shell::state::State;
-use crate::page::widgets::focus::{FOCUSED, focus_next, focus_without_scrolling, follow, next};
 
 const OPENER_OF_MAP: &str = "[name=explore], [name=weak-spots]";
 

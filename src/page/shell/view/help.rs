@@ -4,14 +4,13 @@ use faultline_engine::words::stage::LEGEND;
 use faultline_engine::words::terms::{self, GLOSSARY_TITLE, NOT_MODELLED, Term};
 use faultline_engine::words::{Lang, Text};
 use faultline_kernel::sorted;
+use faultline_player::base::choices::Dialog;
+use faultline_player::base::message::PageMessage;
+use faultline_player::player::view::board::BoardProps;
+use faultline_player::widgets::context::on_click;
+use faultline_player::widgets::manual::manual;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-use crate::page::base::choices::Dialog;
-use crate::page::base::message::PageMessage;
-use crate::page::player::view::board::BoardProps;
-use crate::page::widgets::context::on_click;
-use crate::page::widgets::manual::manual;
 
 pub(super) const HELP: Text = Text::new("Help", "帮助");
 const READING: Text = Text::new("Reading the pictures", "怎样看图");

@@ -2,16 +2,17 @@
 
 use std::cell::RefCell;
 
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::route::Route;
-use crate::page::player::film::FILMS;
-use crate::page::player::see_as::asked_see_as;
-use crate::page::questions::comparison::compared;
-use crate::page::questions::fixes::{FixesMessage, just_applied_fix};
-use crate::page::questions::why::asked_why;
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::route::Route;
+use faultline_player::player::film::FILMS;
+use faultline_player::player::see_as::asked_see_as;
+use faultline_player::questions::comparison::compared;
+use faultline_player::questions::fixes::{FixesMessage, just_applied_fix};
+use faultline_player::questions::why::asked_why;
+use faultline_player::widgets::browser;
+
 use crate::page::shell::saved::local_storage;
 use crate::page::shell::state::State;
-use crate::page::widgets::browser;
 
 #[derive(Clone, PartialEq)]
 struct HistoryEntry {

@@ -1,15 +1,15 @@
 //! The frame around a section's home. It restores the scroll position on return and after a reload.
 
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::run::Opener;
+use faultline_player::widgets::browser;
+use faultline_player::widgets::jump::jump_to;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::run::Opener;
 use crate::page::sections::learn::repair;
 use crate::page::shell::state::State;
-use crate::page::widgets::browser;
-use crate::page::widgets::jump::jump_to;
 
 /// Draws the open section's home, unless the section shows the player.
 #[hook]

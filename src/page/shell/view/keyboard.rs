@@ -3,18 +3,18 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::player::PlayerMessage;
+use faultline_player::widgets::context::send;
+use faultline_player::widgets::focus::NEXT;
+use faultline_player::widgets::keyboard::{Focus, PRESSING, focus_in};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::player::PlayerMessage;
 use crate::page::shell::keys;
 use crate::page::shell::message::Message;
-use crate::page::widgets::context::send;
-use crate::page::widgets::focus::NEXT;
-use crate::page::widgets::keyboard::{Focus, PRESSING, focus_in};
 
 /// Listens for shortcuts on the whole document.
 #[hook]

@@ -23,13 +23,13 @@ use std::cell::Cell;
 
 use faultline_arenas::program;
 use faultline_engine::words::Lang;
+use faultline_player::widgets::busy;
+use faultline_player::widgets::interpreters::load_language;
 use yew::Callback;
 
 use super::saved::local_storage;
 use super::state::State;
 use crate::page::sections::teach::view::connection::is_trainer;
-use crate::page::widgets::busy;
-use crate::page::widgets::interpreters::load_language;
 
 thread_local! {
     /// The size of the stage's container on the first screen. The first player consumes this value;

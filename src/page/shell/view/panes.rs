@@ -6,20 +6,20 @@ use faultline_arenas::program::Language;
 use faultline_engine::script::{Show, View};
 use faultline_engine::words::{Text, stage as words};
 use faultline_lessons::ReviewTask;
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::section::Section;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::inspect::{INSPECT, InspectTab};
+use faultline_player::player::preferences::PreferencesMessage;
+use faultline_player::player::{Player, PlayerMessage};
+use faultline_player::questions::comparison::{self, compared};
+use faultline_player::questions::why::asked_why;
+use faultline_player::widgets::context::{on_click, send, use_lang};
+use faultline_player::widgets::icons;
 use yew::prelude::*;
 
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::section::Section;
-use crate::page::player::cx::PageCx;
-use crate::page::player::inspect::{INSPECT, InspectTab};
-use crate::page::player::preferences::PreferencesMessage;
-use crate::page::player::{Player, PlayerMessage};
-use crate::page::questions::comparison::{self, compared};
-use crate::page::questions::why::asked_why;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
-use crate::page::widgets::context::{on_click, send, use_lang};
-use crate::page::widgets::icons;
 
 const CODE: Text = Text::new("Code", "代码");
 

@@ -5,11 +5,11 @@ use std::cell::RefCell;
 use std::panic::PanicHookInfo;
 
 use faultline_engine::Script;
+use faultline_player::player::run::Run;
+use faultline_player::player::scripts;
 use gloo::events::EventListener;
 use web_sys::{Document, Element};
 
-use crate::page::player::run::Run;
-use crate::page::player::scripts;
 use crate::page::shell::saved::local_storage;
 
 thread_local! {

@@ -1,14 +1,14 @@
 //! Loads the interpreter or the parser that the shown run has lacked.
 
 use faultline_arenas::program::{self, Language};
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::notice::Notice;
+use faultline_player::widgets::context::send;
+use faultline_player::widgets::interpreters::load_language;
 use yew::prelude::*;
 
 use super::history;
-use crate::page::base::message::PageMessage;
-use crate::page::base::notice::Notice;
 use crate::page::shell::saved::local_storage;
-use crate::page::widgets::context::send;
-use crate::page::widgets::interpreters::load_language;
 
 /// Loads the interpreter if the shown run was played without it, and then replays the run.
 #[hook]

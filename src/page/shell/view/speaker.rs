@@ -3,6 +3,9 @@
 //! Both windows belong to the same browser, so neither needs a server.
 
 use faultline_engine::words::Text;
+use faultline_player::widgets::browser::run_script;
+use faultline_player::widgets::context::send;
+use faultline_player::widgets::keyboard::Focus;
 use gloo::events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{BroadcastChannel, Event, MessageEvent};
@@ -15,9 +18,6 @@ use crate::page::sections::lesson::speaker::prompt;
 use crate::page::sections::teach::course::agenda;
 use crate::page::sections::teach::view::courses::clock;
 use crate::page::shell::keys;
-use crate::page::widgets::browser::run_script;
-use crate::page::widgets::context::send;
-use crate::page::widgets::keyboard::Focus;
 
 const CHANNEL: &str = "faultline-notes";
 const PLANNED: Text = Text::new("Planned", "计划");

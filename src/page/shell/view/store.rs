@@ -6,19 +6,19 @@
 use std::rc::Rc;
 
 use faultline_lessons::scripts;
+use faultline_player::base::message::{AnyMessage, PageMessage, StorageMessage};
+use faultline_player::base::notice::Notice;
+use faultline_player::player::PlayerMessage;
+use faultline_player::widgets::context::connect;
+use faultline_player::widgets::{browser, busy};
 use yew::prelude::*;
 
 use super::speaker::open_window;
 use super::texts::{are_awaited_by, use_texts};
 use super::{history, panic};
-use crate::page::base::message::{AnyMessage, PageMessage, StorageMessage};
-use crate::page::base::notice::Notice;
-use crate::page::player::PlayerMessage;
 use crate::page::shell::message::Message;
 use crate::page::shell::saved::local_storage;
 use crate::page::shell::state::State;
-use crate::page::widgets::context::connect;
-use crate::page::widgets::{browser, busy};
 
 struct StateStore {
     state: Rc<State>,

@@ -7,20 +7,20 @@
 
 use faultline_engine::words::terms;
 use faultline_lessons::{closing, drafts, levels, listings, mistakes, purposes, scripts, stories};
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::notice::Notice;
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::preferences::PreferencesMessage;
+use faultline_player::widgets::browser::fetch;
+use faultline_player::widgets::context::{send, sender};
+use faultline_player::widgets::{busy, dom};
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::notice::Notice;
-use crate::page::player::PlayerMessage;
-use crate::page::player::preferences::PreferencesMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::shell::message::Message;
 use crate::page::shell::state::State;
-use crate::page::widgets::browser::fetch;
-use crate::page::widgets::context::{send, sender};
-use crate::page::widgets::{busy, dom};
 
 /// Asks `static/second-part.js` for the program's second part. The promise gives `false` if that has failed. Returns
 /// `None` if the program is one file.

@@ -2,19 +2,19 @@
 
 use faultline_engine::PlayError;
 use faultline_engine::words::Text;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::notice::Notice;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::say::{self, BEGIN_AGAIN};
+use faultline_player::widgets::context::{on_click, send};
+use faultline_player::widgets::icons::{Icon, endless, icon, information};
+use faultline_player::widgets::interpreters::TRY_AGAIN;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::texts;
-use crate::page::base::message::PageMessage;
-use crate::page::base::notice::Notice;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::say::{self, BEGIN_AGAIN};
 use crate::page::sections::progress::view::unsaved;
 use crate::page::shell::state::State;
-use crate::page::widgets::context::{on_click, send};
-use crate::page::widgets::icons::{Icon, endless, icon, information};
-use crate::page::widgets::interpreters::TRY_AGAIN;
 
 const UNDO: Text = Text::new("Undo", "撤销");
 const DISMISS: Text = Text::new("Dismiss", "知道了");

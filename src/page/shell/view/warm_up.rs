@@ -9,15 +9,15 @@ use std::hint::black_box;
 use faultline_engine::words::Lang;
 use faultline_kernel::Span;
 use faultline_pictures::stage::{CardDrawing, Layout, StageNeeds, StageState};
+use faultline_player::player::view::board::{BoardProps, board};
+use faultline_player::player::view::stage::stage_place;
+use faultline_player::player::view::transport::transport;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::bar::header;
 use super::run_screen::story;
 use super::{begin, begin_with_texts, first_stage};
-use crate::page::player::view::board::{BoardProps, board};
-use crate::page::player::view::stage::stage_place;
-use crate::page::player::view::transport::transport;
 use crate::page::shell::saved::local_storage;
 use crate::page::shell::state::State;
 

@@ -1,11 +1,10 @@
 //! Delivers the page's requests to its worker, and the answers to the page.
 
+use faultline_player::base::jobs::Jobs;
+use faultline_player::base::message::PageMessage;
+use faultline_player::widgets::context::sender;
+use faultline_player::widgets::worker::post;
 use yew::prelude::*;
-
-use crate::page::base::jobs::Jobs;
-use crate::page::base::message::PageMessage;
-use crate::page::widgets::context::sender;
-use crate::page::widgets::worker::post;
 
 #[hook]
 pub(super) fn use_worker(jobs: &Jobs) {

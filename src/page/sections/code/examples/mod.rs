@@ -4,8 +4,7 @@ use faultline_arenas::program::{recipes, transfer};
 use faultline_arenas::wallet;
 use faultline_arenas::wallet::source::files;
 use faultline_engine::words::{Lang, Text, narrate};
-
-use crate::page::base::section::Editor;
+use faultline_player::base::section::Editor;
 
 const SQL: [&str; 4] = ["check-then-debit", "guarded-update", "ledger-sum", "unique-request"];
 

@@ -9,9 +9,8 @@ use faultline_engine::words::Lang;
 use faultline_engine::{RunFault, Script, Timeline};
 use faultline_lab::Shown;
 use faultline_lab::run_text::RunTextAsk;
-
-use crate::page::player::run::Run;
-use crate::page::player::scripts;
+use faultline_player::player::run::Run;
+use faultline_player::player::scripts;
 
 fn has_damage(run: &Timeline) -> bool {
     run.index().standing_breaks(run.len()).next().is_some()

@@ -9,13 +9,13 @@ use faultline_lab::Runner;
 use faultline_lessons::{Asked, Lesson, LessonState, Revealed};
 use faultline_pictures::explanation::Explanation;
 use faultline_pictures::slide_fit::SlideWords;
+use faultline_player::base::route::protocol_id;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::free_play::stories;
+use faultline_player::player::untested;
 use faultline_tiers::sweep;
 
 use super::*;
-use crate::page::base::route::protocol_id;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::free_play::stories;
-use crate::page::player::untested;
 use crate::page::sections::teach::TeachMessage;
 use crate::page::shell::state::State;
 

@@ -1,15 +1,15 @@
 //! The button that makes a lesson of a run.
 
 use faultline_engine::words::Text;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::notice::Notice;
+use faultline_player::player::run::Run;
+use faultline_player::widgets::context::{send, use_lang};
+use faultline_player::widgets::{busy, worker};
 use yew::prelude::*;
 
 use super::{before_change_of_setup, has_damage, lesson_ask};
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::notice::Notice;
-use crate::page::player::run::Run;
 use crate::page::sections::teach::TeachMessage;
-use crate::page::widgets::context::{send, use_lang};
-use crate::page::widgets::{busy, worker};
 
 const NO_LESSON: Text = Text::new(
     "No lesson could be made. Play the run to its end: a lesson needs damage that is still there.",

@@ -2,24 +2,25 @@
 
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
+use faultline_player::base::section::Editor;
+use faultline_player::player::Player;
+use faultline_player::player::cured_runs::cured_runs;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::diagram::size::use_size;
+use faultline_player::player::view::board::{BoardProps, board};
+use faultline_player::player::view::stage::stage_place;
+use faultline_player::player::view::steps::caption;
+use faultline_player::player::view::transport::transport;
+use faultline_player::questions::sheet::panel::JobPanel;
+use faultline_player::questions::sheet::view::sheet_blocks;
+use faultline_player::widgets::busy::ONE_MOMENT;
+use faultline_player::widgets::context::{Link, on_click};
+use faultline_player::widgets::icons::{Icon, icon};
 use yew::prelude::*;
 
-use crate::page::base::section::Editor;
-use crate::page::player::Player;
-use crate::page::player::cured_runs::cured_runs;
-use crate::page::player::cx::PageCx;
-use crate::page::player::diagram::size::use_size;
-use crate::page::player::view::board::{BoardProps, board};
-use crate::page::player::view::stage::stage_place;
-use crate::page::player::view::steps::caption;
-use crate::page::player::view::transport::transport;
-use crate::page::questions::sheet::panel::JobPanel;
-use crate::page::questions::sheet::view::sheet_blocks;
 use crate::page::sections::SectionCx;
 use crate::page::sections::code::YourCode;
-use crate::page::widgets::busy::ONE_MOMENT;
-use crate::page::widgets::context::{Link, on_click};
-use crate::page::widgets::icons::{Icon, icon};
+use crate::page::sections::code::view::words::{main_button, texts_of};
 
 const TO_WRITE: Text = Text::new("What to write", "写什么");
 const TO_GET: Text = Text::new("What you get", "会得到什么");
@@ -56,7 +57,7 @@ pub(super) fn answer(code: &YourCode, cx: &SectionCx) -> Html {
             <div class={classes!("code-outdated", is_older.then_some("older"))} aria-live="polite">
                 if is_older { <b>{ OUT_OF_DATE.say(lang) }</b> }
                 if let Some(why) = outdated {
-                    <p>{ icon(Icon::Open) }{ fill(why.say(lang), &[editor.main_button(lang)]) }</p>
+                    <p>{ icon(Icon::Open) }{ fill(why.say(lang), &[main_button(editor, lang)]) }</p>
                 }
             </div>
             if is_script {
@@ -66,15 +67,15 @@ pub(super) fn answer(code: &YourCode, cx: &SectionCx) -> Html {
             }
             <details class="code-help">
                 <summary>{ TO_WRITE.say(lang) }</summary>
-                { paragraph(editor.words().to_write.say(lang)) }
-                { paragraph(editor.words().details.say(lang)) }
+                { paragraph(texts_of(editor).to_write.say(lang)) }
+                { paragraph(texts_of(editor).details.say(lang)) }
             </details>
         </>
     }
 }
 
 fn guide(editor: Editor, lang: Lang) -> Html {
-    let words = editor.words();
+    let words = texts_of(editor);
     html! {
         <div class="code-guide">
             <h2>{ words.title.say(lang) }</h2>

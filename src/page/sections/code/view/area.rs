@@ -7,16 +7,15 @@
 
 use std::cell::Cell;
 
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::notice::Notice;
+use faultline_player::widgets::browser::run_script;
+use faultline_player::widgets::context::send;
+use faultline_player::widgets::files::{MOST_CODE_MB, read_all};
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CustomEvent, CustomEventInit, Element, File, HtmlTextAreaElement};
 use yew::prelude::*;
-
-use crate::page::base::message::PageMessage;
-use crate::page::base::notice::Notice;
-use crate::page::widgets::browser::run_script;
-use crate::page::widgets::context::send;
-use crate::page::widgets::files::{MOST_CODE_MB, read_all};
 
 thread_local! {
     static IS_EDITOR_REQUESTED: Cell<bool> = const { Cell::new(false) };

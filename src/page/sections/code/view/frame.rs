@@ -3,6 +3,16 @@
 use faultline_arenas::settings::Setting;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
+use faultline_player::base::message::StorageMessage;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::own_code;
+use faultline_player::player::say::line_and_column;
+use faultline_player::player::scripts::{self, Trouble};
+use faultline_player::player::untested::{self, Untested};
+use faultline_player::widgets::context::{Link, on_click, send, sender, use_lang};
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::interpreters::use_loaded;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
@@ -14,20 +24,11 @@ use super::markers::Markers;
 use super::misplaced;
 use super::outline::Outline;
 use super::snippets::Snippets;
-use crate::page::base::message::StorageMessage;
-use crate::page::base::route::Route;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::own_code;
-use crate::page::player::say::line_and_column;
-use crate::page::player::scripts::{self, Trouble};
-use crate::page::player::untested::{self, Untested};
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::code::answer::Opened;
 use crate::page::sections::code::examples::examples;
 use crate::page::sections::code::texts::SpareText;
-use crate::page::widgets::context::{Link, on_click, send, sender, use_lang};
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::interpreters::use_loaded;
+use crate::page::sections::code::view::words::{main_button, texts_of};
 
 const EDITORS: Text = Text::new("Editors", "编辑器");
 const EXAMPLES: Text = Text::new("Examples", "示例");
@@ -68,9 +69,9 @@ pub(super) struct EditorFrameProps {
 
 #[component]
 pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
-    let (editor, text, words) = (props.editor, &props.text, props.editor.words());
+    let (editor, text, words) = (props.editor, &props.text, texts_of(props.editor));
     let lang = use_lang();
-    let (area, answer, main_button) = (use_node_ref(), use_node_ref(), use_shortcut());
+    let (area, answer, shortcut) = (use_node_ref(), use_node_ref(), use_shortcut());
     let loaded = use_loaded(editor.language());
     let refused = use_state(|| None::<Refusal>);
     let checked = use_memo((text.clone(), lang), |(text, lang)| match editor {
@@ -144,9 +145,9 @@ pub(super) fn EditorFrame(props: &EditorFrameProps) -> Html {
                     if props.lesson.is_some() {
                         <button type="button" class="primary" {disabled} onclick={opens(bring)}>{ icon(Icon::Bolt) }{ TRY_FIX.say(lang) }</button>
                     }
-                    <button type="button" class={props.lesson.is_none().then_some("primary")} ref={main_button} {disabled} onclick={opens(ask)}
+                    <button type="button" class={props.lesson.is_none().then_some("primary")} ref={shortcut} {disabled} onclick={opens(ask)}
                         aria-keyshortcuts="Control+Enter Meta+Enter">
-                        { icon(Icon::Play) }{ editor.main_button(lang) }
+                        { icon(Icon::Play) }{ main_button(editor, lang) }
                     </button>
                     <button type="button" {disabled} onclick={other}>{ words.other_button.say(lang) }</button>
                     { editor.language().map(|language| loading(lang, language, &loaded)) }
@@ -244,7 +245,7 @@ fn tabs(open: Editor, lang: Lang) -> Html {
     html! {
         <nav class="code-tabs" aria-label={EDITORS.say(lang)}>
             for editor in Editor::ALL {
-                <Link to={Route::Home(Section::Code(editor))} is_current={editor == open}>{ editor.words().tab.say(lang) }</Link>
+                <Link to={Route::Home(Section::Code(editor))} is_current={editor == open}>{ texts_of(editor).tab.say(lang) }</Link>
             }
         </nav>
     }

@@ -6,19 +6,19 @@ use faultline_engine::words::Text;
 use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::text::fill;
 use faultline_lab::Command;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::section::Editor;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::drag::view::tray;
+use faultline_player::player::view::laws::ask;
+use faultline_player::player::{Player, own_code};
+use faultline_player::questions::row::to_settings;
+use faultline_player::widgets::context::on_click;
 use yew::prelude::*;
 
-use crate::page::base::message::PageMessage;
-use crate::page::base::section::Editor;
-use crate::page::player::cx::PageCx;
-use crate::page::player::drag::view::tray;
-use crate::page::player::view::laws::ask;
-use crate::page::player::{Player, own_code};
-use crate::page::questions::row::to_settings;
 use crate::page::sections::lesson::view::screen::task;
 use crate::page::sections::playground::view::faults::faults;
 use crate::page::sections::playground::view::tasks::Tasks;
-use crate::page::widgets::context::on_click;
 
 const EDIT: Text = Text::new("Edit the program", "修改程序");
 const RECORDED: Text = Text::new(

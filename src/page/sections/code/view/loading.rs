@@ -2,9 +2,8 @@
 
 use faultline_arenas::program::Language;
 use faultline_engine::words::{Lang, Text};
+use faultline_player::widgets::interpreters::TRY_AGAIN;
 use yew::prelude::*;
-
-use crate::page::widgets::interpreters::TRY_AGAIN;
 
 const PYTHON_LOADS: Text =
     Text::new("The Python interpreter is loading …", "正在加载 Python 解释器……");

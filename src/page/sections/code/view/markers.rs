@@ -2,15 +2,15 @@
 //! parser supplies the texts.
 
 use faultline_engine::words::Lang;
+use faultline_player::base::section::Editor;
+use faultline_player::widgets::context::send;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::answer::paragraph;
 use crate::interpreters::sql_markers;
-use crate::page::base::section::Editor;
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::code::examples::is_built_in;
-use crate::page::widgets::context::send;
 
 pub(super) struct Markers<'f> {
     lang: Lang,

@@ -2,11 +2,12 @@
 
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
+use faultline_player::base::section::Editor;
+use faultline_player::widgets::context::sender;
 use yew::prelude::*;
 
-use crate::page::base::section::Editor;
 use crate::page::sections::code::CodeMessage;
-use crate::page::widgets::context::sender;
+use crate::page::sections::code::view::words::texts_of;
 
 const BELONGS: Text =
     Text::new("This text seems to belong under “{}”.", "这段内容看起来应该放在“{}”里。");
@@ -19,7 +20,7 @@ pub(super) fn offer(editor: Editor, text: &str, lang: Lang) -> Option<Html> {
     let onclick = sender(move |_| CodeMessage::CopyText { from: editor, to });
     Some(html! {
         <div class="code-offer">
-            <p>{ fill(BELONGS.say(lang), &[to.words().tab.say(lang)]) }</p>
+            <p>{ fill(BELONGS.say(lang), &[texts_of(to).tab.say(lang)]) }</p>
             <button type="button" class="primary" {onclick}>{ OPEN.say(lang) }</button>
         </div>
     })

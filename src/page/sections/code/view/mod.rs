@@ -10,14 +10,14 @@ mod misplaced;
 pub(crate) mod outline;
 pub(crate) mod snippets;
 pub(crate) mod sql;
-mod words;
+pub(super) mod words;
 
 use faultline_arenas::program::transfer::is_transfer;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::run::Run;
 use yew::prelude::*;
 
 use super::YourCode;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::run::Run;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::repair::view::answer::{line_marks, transfer_answer};
 use frame::EditorFrame;

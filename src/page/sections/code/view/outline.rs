@@ -5,11 +5,10 @@ use std::sync::Arc;
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::{LessonState, Outlined};
+use faultline_player::player::scripts;
+use faultline_player::widgets::context::use_lang;
+use faultline_player::widgets::prose::prose;
 use yew::prelude::*;
-
-use crate::page::player::scripts;
-use crate::page::widgets::context::use_lang;
-use crate::page::widgets::prose::prose;
 
 const TITLE: Text = Text::new("The lesson, part by part", "逐节查看这一课");
 const ANSWER: Text = Text::new("Answer", "答案");

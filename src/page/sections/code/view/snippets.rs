@@ -6,12 +6,11 @@ use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_engine::{Move, Script, Until};
 use faultline_kernel::Action;
+use faultline_player::base::route::{find_protocol, protocol_id};
+use faultline_player::player::{free_play, opening};
+use faultline_player::widgets::context::use_lang;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
-
-use crate::page::base::route::{find_protocol, protocol_id};
-use crate::page::player::{free_play, opening};
-use crate::page::widgets::context::use_lang;
 
 const TITLE: Text = Text::new("Make it a lesson: lines to insert", "写成一课：可插入的语句");
 

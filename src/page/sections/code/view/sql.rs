@@ -8,15 +8,14 @@ use faultline_engine::words::{Lang, Text, anomaly, grid, narrate};
 use faultline_kernel::NodeId;
 use faultline_lab::Command;
 use faultline_lessons::LESSONS;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::section::Editor;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::view::laws::ask;
+use faultline_player::player::{Player, PlayerMessage};
+use faultline_player::widgets::context::{on_click, send};
 use yew::prelude::*;
-
-use crate::page::base::message::PageMessage;
-use crate::page::base::section::Editor;
-use crate::page::player::cx::PageCx;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::view::laws::ask;
-use crate::page::player::{Player, PlayerMessage};
-use crate::page::widgets::context::{on_click, send};
 
 const EDIT: Text = Text::new("Edit this SQL", "修改这段 SQL");
 const SCHEDULE: Text = Text::new(

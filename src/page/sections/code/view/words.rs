@@ -2,9 +2,8 @@
 
 use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::{Lang, Text};
-
-use crate::page::base::section::Editor;
-use crate::page::player::inspect;
+use faultline_player::base::section::Editor;
+use faultline_player::player::inspect;
 
 const SCRIPT_RUN: Text = Text::new("Run this script", "运行此脚本");
 
@@ -20,21 +19,19 @@ pub(super) struct EditorTexts {
     pub(super) details: Text,
 }
 
-impl Editor {
-    pub(super) fn words(self) -> &'static EditorTexts {
-        match self {
-            Editor::Sql => &SQL,
-            Editor::Python => &PYTHON,
-            Editor::Script => &SCRIPT,
-        }
+pub(super) fn texts_of(editor: Editor) -> &'static EditorTexts {
+    match editor {
+        Editor::Sql => &SQL,
+        Editor::Python => &PYTHON,
+        Editor::Script => &SCRIPT,
     }
+}
 
-    pub(crate) fn main_button(self, lang: Lang) -> &'static str {
-        match self {
-            Editor::Sql => Text::new("Try every order", "尝试所有执行顺序").say(lang),
-            Editor::Python => FIND_BREAK.say(lang),
-            Editor::Script => SCRIPT_RUN.say(lang),
-        }
+pub(crate) fn main_button(editor: Editor, lang: Lang) -> &'static str {
+    match editor {
+        Editor::Sql => Text::new("Try every order", "尝试所有执行顺序").say(lang),
+        Editor::Python => FIND_BREAK.say(lang),
+        Editor::Script => SCRIPT_RUN.say(lang),
     }
 }
 

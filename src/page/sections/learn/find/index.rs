@@ -6,9 +6,9 @@ use std::sync::{Arc, OnceLock};
 use faultline_engine::catalog::{self, Entry, Name};
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::{Lesson, chapters, mistakes, queries};
+use faultline_player::base::route::protocol_id;
 
 use super::terms::{Terms, keywords, plain};
-use crate::page::base::route::protocol_id;
 
 /// BM25's saturation of a term's count, and its normalisation by a document's length.
 const K1: f32 = 2.0;

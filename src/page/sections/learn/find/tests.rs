@@ -407,7 +407,7 @@ fn the_subject_decides_between_lessons_with_one_symptom() {
 
 #[test]
 fn every_lesson_and_protocol_has_examples_in_both_languages() {
-    let protocols = catalog::all().map(crate::page::base::route::protocol_id);
+    let protocols = catalog::all().map(faultline_player::base::route::protocol_id);
     for id in faultline_lessons::with_recipes().map(|it| it.id.to_owned()).chain(protocols) {
         let has_chinese = |query: &&str| query.contains(|letter| letter >= '一');
         let (zh, en): (Vec<_>, Vec<_>) = queries::of(&id).into_iter().partition(has_chinese);

@@ -3,11 +3,11 @@
 use faultline_engine::words::Text;
 use faultline_lessons::chapters::{CHAPTERS, Listed};
 use faultline_lessons::find;
+use faultline_player::widgets::prose::prose;
 use yew::prelude::*;
 
 use super::files::{Content, PagePath};
 use crate::page::sections::crumb::ALL_LESSONS;
-use crate::page::widgets::prose::prose;
 
 const ABOUT: Text = Text::new(
     "How locks, transactions and messages go wrong, and what cures them. Each lesson is a real run that you can take over.",

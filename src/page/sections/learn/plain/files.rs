@@ -3,12 +3,12 @@
 use faultline_engine::words::text::escaped;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::{chapters, find};
+use faultline_player::base::route::plain_path;
+use faultline_player::widgets::written;
 use yew::prelude::*;
 
 use super::{contents, lesson};
-use crate::page::base::route::plain_path;
 use crate::page::sections::crumb::ALL_LESSONS;
-use crate::page::widgets::written;
 
 /// The size in pixels of the preview images that `tests/page/previews.mjs` captures.
 const PREVIEW: (u32, u32) = (1200, 630);

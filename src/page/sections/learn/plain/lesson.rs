@@ -8,15 +8,15 @@ use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, narrate, stage};
 use faultline_lessons::{Lesson, LessonState, chapters, find};
 use faultline_pictures::explanation::Explanation;
+use faultline_player::player::diagram::{ExplainedSteps, TimelineProps, TimelineView};
+use faultline_player::player::listing::printed_code::{printed_blame, printed_cure, printed_fixes};
+use faultline_player::player::run::Run;
+use faultline_player::player::stage::{StageView, StageViewProps};
+use faultline_player::widgets::prose::prose;
+use faultline_player::widgets::written;
 use yew::prelude::*;
 
 use super::files::{Content, PagePath};
-use crate::page::player::diagram::{ExplainedSteps, TimelineProps, TimelineView};
-use crate::page::player::listing::printed_code::{printed_blame, printed_cure, printed_fixes};
-use crate::page::player::run::Run;
-use crate::page::player::stage::{StageView, StageViewProps};
-use crate::page::widgets::prose::prose;
-use crate::page::widgets::written;
 
 const OPEN: Text = Text::new("Open the live lesson", "打开互动课程");
 const HAPPENS: Text = Text::new("What happens", "发生了什么");

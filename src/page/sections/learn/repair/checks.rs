@@ -5,11 +5,11 @@ use std::rc::Rc;
 use faultline_arenas::program::transfer::{CALLS, MOST_ASKS, NEXT, REFUSES};
 use faultline_lab::message::{FromWorker, Topic};
 use faultline_lab::repair::{RepairAsk, RepairReport};
+use faultline_player::base::jobs::{Job, Jobs, WorkerNews};
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::run::Run;
+use faultline_player::player::{Player, scripts};
 
-use crate::page::base::jobs::{Job, Jobs, WorkerNews};
-use crate::page::player::cx::PageCx;
-use crate::page::player::run::Run;
-use crate::page::player::{Player, scripts};
 use crate::page::sections::code::answer::is_changed_by_hand;
 
 #[derive(Clone, Default, PartialEq)]

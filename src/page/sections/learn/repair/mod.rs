@@ -12,10 +12,10 @@ use faultline_engine::words::Text;
 use faultline_lab::message::Topic;
 use faultline_lab::repair::RepairAsk;
 use faultline_lessons::levels::{self, Level};
+use faultline_player::base::message::sendable;
+use faultline_player::base::route::Route;
 
 use super::{Learn, LearnScreen};
-use crate::page::base::message::sendable;
-use crate::page::base::route::Route;
 use crate::page::sections::SectionCx;
 use crate::page::sections::progress::Progress;
 
@@ -36,10 +36,8 @@ pub enum RepairMessage {
     StepThrough,
 }
 
-impl Route {
-    pub(crate) fn level(level: &Level) -> Route {
-        Route::Repair(level.id.into())
-    }
+pub(crate) fn level_route(level: &Level) -> Route {
+    Route::Repair(level.id.into())
 }
 
 impl Progress {

@@ -1,17 +1,18 @@
 use faultline_engine::fix::Grade;
 use faultline_engine::words::Lang;
 use faultline_lab::{Command, Runner};
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::section::Editor;
+use faultline_player::player::{PlayerMessage, scripts};
+use faultline_player::questions::sheet::panel::{JobPanel, SheetMessage};
 
 use super::RepairMessage::{BringBack, Check, Hint, StartOver, StepThrough, UseSolution, Write};
 use super::checks::CheckedProgram;
 use super::view::answer::line_marks;
 use super::*;
-use crate::page::base::message::PageMessage;
-use crate::page::base::section::Editor;
-use crate::page::player::{PlayerMessage, scripts};
-use crate::page::questions::sheet::panel::{JobPanel, SheetMessage};
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::code::answer::Opened;
+use crate::page::sections::learn::repair::level_route;
 use crate::page::shell::saved::testing::Browser;
 use crate::page::shell::saved::{restore, save};
 use crate::page::shell::state::State;
@@ -74,7 +75,7 @@ fn a_pass_counts_for_the_submitted_text_after_the_learner_has_moved_on() {
     send(&mut page, &[Hint, UseSolution, Check, Write("later".into())]);
     page.send(PageMessage::Follow("playground".into()));
     page.answer_checks();
-    page.go(&Route::level(level));
+    page.go(&level_route(level));
     send(&mut page, &[Hint, Hint, StartOver]);
     let mut page = opened(&save(&page));
     let work = page.cx.progress.repairs.of(level.id).unwrap();

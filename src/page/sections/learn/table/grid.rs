@@ -3,11 +3,11 @@
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_lab::sheet::{Item, Line};
+use faultline_player::questions::sheet::panel::SheetMessage;
+use faultline_player::widgets::context::{on_click, sender, use_lang};
 use yew::prelude::*;
 
 use super::TableMessage;
-use crate::page::questions::sheet::panel::SheetMessage;
-use crate::page::widgets::context::{on_click, sender, use_lang};
 
 const VARIANT: Text = Text::new("1 variant", "1 种变体");
 const VARIANTS: Text = Text::new("{} variants", "{} 种变体");

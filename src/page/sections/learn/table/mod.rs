@@ -15,17 +15,17 @@ use faultline_lab::designs::DesignsAsk;
 use faultline_lab::message::{FromWorker, Topic};
 use faultline_lab::sheet::{Sheet, StepRef};
 use faultline_lessons::chapters::{CHAPTERS, Chapter};
+use faultline_player::base::jobs::{Job, WorkerNews};
+use faultline_player::base::message::sendable;
+use faultline_player::base::route::Route;
+use faultline_player::player::cx::{Effect, PageCx};
+use faultline_player::player::run::{self, Opener, Run};
+use faultline_player::player::runs::RunId;
+use faultline_player::player::{Player, scripts};
+use faultline_player::widgets::context::way_back;
 use yew::prelude::*;
 
-use crate::page::base::jobs::{Job, WorkerNews};
-use crate::page::base::message::sendable;
-use crate::page::base::route::Route;
-use crate::page::player::cx::{Effect, PageCx};
-use crate::page::player::run::{self, Opener, Run};
-use crate::page::player::runs::RunId;
-use crate::page::player::{Player, scripts};
 use crate::page::sections::SectionCx;
-use crate::page::widgets::context::way_back;
 
 pub(crate) const DESIGNS: Text = Text::new("Which design, when?", "方案怎么选？");
 

@@ -1,15 +1,15 @@
 //! Tests of the tables' addresses, their cells, and navigating back.
 
 use faultline_lab::{Runner, sheet};
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::section::Section;
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::preferences::PreferencesMessage;
+use faultline_player::questions::sheet::panel::SheetMessage;
 
 use super::*;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::section::Section;
-use crate::page::player::PlayerMessage;
-use crate::page::player::preferences::PreferencesMessage;
-use crate::page::player::run_link::tests::shows;
-use crate::page::questions::sheet::panel::SheetMessage;
 use crate::page::shell::state::State;
+use crate::page::shell::tests::player::run_link::shows;
 
 /// Returns the table that Learn has opened last.
 fn table(state: &State) -> &Table {

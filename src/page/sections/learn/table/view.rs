@@ -3,21 +3,21 @@
 use faultline_engine::words::Text;
 use faultline_lab::sheet::Block;
 use faultline_lessons::chapters::{CHAPTERS, Chapter};
+use faultline_player::base::message::AnyMessage;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::cx::PageCx;
+use faultline_player::questions::comparison::COMPARE_ALL;
+use faultline_player::questions::sheet::SheetBlock;
+use faultline_player::widgets::busy::ONE_MOMENT;
+use faultline_player::widgets::context::Link;
 use yew::prelude::*;
 
 use super::grid::{ProtocolGrid, legend};
 use super::{DESIGNS, Table, TableMessage, TableSubject};
-use crate::page::base::message::AnyMessage;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::cx::PageCx;
-use crate::page::questions::comparison::COMPARE_ALL;
-use crate::page::questions::sheet::SheetBlock;
 use crate::page::sections::SectionCx;
 use crate::page::sections::crumb::ALL_PROTOCOLS;
 use crate::page::sections::learn::view::progress;
-use crate::page::widgets::busy::ONE_MOMENT;
-use crate::page::widgets::context::Link;
 
 const NEXT: Text = Text::new("Next chapter", "下一章");
 const END: Text = Text::new("The course ends with this chapter.", "这是课程的最后一章。");

@@ -1,10 +1,10 @@
 //! How the course ends: what to use in which case.
 
 use faultline_engine::words::Text;
+use faultline_player::player::cx::PageCx;
 use yew::prelude::*;
 
 use super::list::fold;
-use crate::page::player::cx::PageCx;
 use crate::page::sections::learn::Learn;
 
 const TITLE: Text = Text::new("Your case: use this, not that", "你的场景：该用什么，不该用什么");

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_lessons::{AS_PUBLISHED, Lesson};
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::widgets::context::Link;
 use yew::prelude::*;
 
 use super::list::{fold, row};
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::Learn;
-use crate::page::widgets::context::Link;
 
 const TITLE: Text = Text::new("As published", "网上常见的写法");
 const GLOSS: Text = Text::new("{} popular recipes that do not work", "{} 个广为流传却有问题的写法");

@@ -6,21 +6,21 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::Command;
+use faultline_player::base::choices::Dialog;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::player::Player;
+use faultline_player::player::challenge::broken_at_the_end;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::say::BEGIN_AGAIN;
+use faultline_player::player::settings::form::SETTINGS;
+use faultline_player::player::view::laws::ask;
+use faultline_player::questions::why::WhyMessage;
+use faultline_player::widgets::context::on_click;
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::modal::CLOSE;
 use yew::prelude::*;
 
-use crate::page::base::choices::Dialog;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::player::Player;
-use crate::page::player::challenge::broken_at_the_end;
-use crate::page::player::cx::PageCx;
-use crate::page::player::say::BEGIN_AGAIN;
-use crate::page::player::settings::form::SETTINGS;
-use crate::page::player::view::laws::ask;
-use crate::page::questions::why::WhyMessage;
 use crate::page::sections::learn::LearnMessage;
-use crate::page::widgets::context::on_click;
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::modal::CLOSE;
 
 const CURE: Text = Text::new(
     "Cure it: with which settings does every law hold?",

@@ -3,15 +3,15 @@
 
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
+use faultline_player::base::message::AnyMessage;
+use faultline_player::widgets::context::{sender, use_lang};
+use faultline_player::widgets::prose::prose;
 use yew::prelude::*;
 
 use super::list::row;
-use crate::page::base::message::AnyMessage;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::LearnMessage;
 use crate::page::sections::lesson::LessonMessage;
-use crate::page::widgets::context::{sender, use_lang};
-use crate::page::widgets::prose::prose;
 
 const COURSE: Text = Text::new("Your course", "你正在学的课程");
 const FINISHED: Text = Text::new("You have finished the course", "你已学完这套课程");

@@ -10,12 +10,11 @@ use faultline_lessons::chapters::Cover;
 use faultline_lessons::{LessonState, Side};
 use faultline_pictures::scene::digits::tenths;
 use faultline_pictures::stage::{CloseUp, CloseUpDrawing};
+use faultline_player::player::diagram::size::use_size;
+use faultline_player::player::stage::shapes::shapes;
+use faultline_player::widgets::busy;
+use faultline_player::widgets::context::use_lang;
 use yew::prelude::*;
-
-use crate::page::player::diagram::size::use_size;
-use crate::page::player::stage::shapes::shapes;
-use crate::page::widgets::busy;
-use crate::page::widgets::context::use_lang;
 
 /// The time between two pictures, in which the browser paints and takes input.
 const TURN_MS: u32 = 30;

@@ -8,26 +8,26 @@ use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::chapters;
 use faultline_lessons::queries::{self, Nearest};
+use faultline_player::base::message::AnyMessage;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::PlayerMessage;
+use faultline_player::widgets::browser::fetch;
+use faultline_player::widgets::busy;
+use faultline_player::widgets::context::{Link, send, sender, use_lang};
+use faultline_player::widgets::manual::manual;
+use faultline_player::widgets::prose::prose;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::list::{fold, row};
 use super::reading_paths::{PATHS, path_row};
 use super::table::found_row;
-use crate::page::base::message::AnyMessage;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::PlayerMessage;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::find::{LessonMatch, SYMPTOMS, find};
 use crate::page::sections::learn::repair::view::links::level_row;
 use crate::page::sections::learn::{Learn, LearnMessage, repair};
 use crate::page::sections::playground::PlaygroundMessage;
-use crate::page::widgets::browser::fetch;
-use crate::page::widgets::busy;
-use crate::page::widgets::context::{Link, send, sender, use_lang};
-use crate::page::widgets::manual::manual;
-use crate::page::widgets::prose::prose;
 
 const LABEL: Text =
     Text::new("What went wrong, or what do you use?", "出了什么问题？或者你在用什么技术？");

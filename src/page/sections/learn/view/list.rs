@@ -3,14 +3,14 @@
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::{Lesson, chapters};
+use faultline_player::widgets::context::{Link, send, sender, use_lang};
+use faultline_player::widgets::icons::{Icon, icon};
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::challenge::TAKE_CHALLENGE;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::{Learn, LearnMessage};
-use crate::page::widgets::context::{Link, send, sender, use_lang};
-use crate::page::widgets::icons::{Icon, icon};
 
 const BEGUN: Text = Text::new("Begun", "学到一半");
 const START: Text = Text::new("Start here", "从这里开始");

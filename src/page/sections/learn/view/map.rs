@@ -3,6 +3,7 @@
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::chapters::{CHAPTERS, Chapter};
+use faultline_player::widgets::jump::jump_to;
 use yew::prelude::*;
 
 use super::advice::advice;
@@ -13,7 +14,6 @@ use super::list::{fold, rows};
 use super::{progress, reading_paths, table};
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::{Learn, repair};
-use crate::page::widgets::jump::jump_to;
 
 const BY_CHAPTER: Text = Text::new("Chapters", "章节");
 const MORE: Text = Text::new("{} more", "还有 {} 节进阶课");

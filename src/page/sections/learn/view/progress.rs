@@ -3,20 +3,20 @@
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_lessons::chapters::{self, CHAPTERS, Chapter, Listed};
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::widgets::context::Link;
+use faultline_player::widgets::files::files_of;
+use faultline_player::widgets::icons::{Icon, icon};
 use gloo::events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
 use super::list::{MINUTES, subtitle};
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use crate::page::sections::SectionCx;
 use crate::page::sections::code::view::area::{drop_files, is_editor};
 use crate::page::sections::progress::view::{file_and_bin, open};
-use crate::page::widgets::context::Link;
-use crate::page::widgets::files::files_of;
-use crate::page::widgets::icons::{Icon, icon};
 
 const START: Text = Text::new("Start", "开始");
 const CONTINUE: Text = Text::new("Continue", "继续");

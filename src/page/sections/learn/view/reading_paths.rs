@@ -2,13 +2,13 @@
 
 use faultline_engine::words::Text;
 use faultline_lessons::reading_paths::{READING_PATHS, ReadingPath};
+use faultline_player::base::message::PageMessage;
+use faultline_player::widgets::context::{Link, on_click, use_lang};
 use yew::prelude::*;
 
 use super::list::fold;
-use crate::page::base::message::PageMessage;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::Learn;
-use crate::page::widgets::context::{Link, on_click, use_lang};
 
 pub(super) const PATHS: Text = Text::new("Reading paths", "学习路线");
 const FOLLOW: Text = Text::new("Take it as a course", "按这条路线学习");

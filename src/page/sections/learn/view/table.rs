@@ -3,12 +3,12 @@
 use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::chapters::Chapter;
+use faultline_player::base::route::Route;
+use faultline_player::player::cx::PageCx;
+use faultline_player::widgets::context::Link;
 use yew::prelude::*;
 
-use crate::page::base::route::Route;
-use crate::page::player::cx::PageCx;
 use crate::page::sections::learn::table::DESIGNS;
-use crate::page::widgets::context::Link;
 
 const SUBTITLE: Text = Text::new("The designs under four faults", "各方案在四种故障下的表现");
 

@@ -12,15 +12,15 @@ use faultline_engine::words::text::fill;
 use faultline_engine::{Script, Timeline};
 use faultline_lessons::exercise::{Exercise, ExerciseKind};
 use faultline_lessons::plan::Slide;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::run::{Opener, Run};
+use faultline_player::player::runs::RunId;
 
 use super::RunScreen;
 use super::goal::PresentedGoal;
 use crate::class::exercise::{SolutionCounts, Work};
 use crate::class::lead::SlidePosition;
 use crate::class::screen::Bilingual;
-use crate::page::player::cx::PageCx;
-use crate::page::player::run::{Opener, Run};
-use crate::page::player::runs::RunId;
 use crate::page::sections::SectionCx;
 
 const SOLUTION: Text = Text::new("From the class: {}. {}", "学员的解法：{}。{}");

@@ -2,12 +2,12 @@
 
 use faultline_engine::words::Lang;
 use faultline_lab::json;
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::message::PageMessage;
 
 use super::*;
 use crate::class::results::{Tally, cohorts, csv};
 use crate::class::screen::{ClassReport, Shown};
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::message::PageMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::lesson::speaker::prompt;

@@ -7,12 +7,12 @@ use faultline_engine::words::Lang;
 use faultline_lab::fix::FixVerdict;
 use faultline_lessons::listings::twin::twin;
 use faultline_lessons::{Lesson, LessonState, released};
+use faultline_player::base::section::{Editor, Section};
 use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
 use super::class::Ballot;
 use super::staging::AttackResult;
-use crate::page::base::section::{Editor, Section};
 
 /// The name of the learner's own fix, which no fix in a script can have.
 pub(super) const OWN: &str = "";

@@ -8,13 +8,13 @@ use faultline_engine::words::{Text, fix as words};
 use faultline_kernel::sorted;
 use faultline_lab::fix::FixVerdict;
 use faultline_lessons::listings;
+use faultline_player::base::notice::Notice;
 use serde::{Deserialize, Serialize};
 
 use super::attempts::{Attempts, OWN, Subject};
 use crate::class::lead::FixSlide;
 use crate::class::results::Tally;
 use crate::class::screen::{Bilingual, Phase, Shown};
-use crate::page::base::notice::Notice;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 

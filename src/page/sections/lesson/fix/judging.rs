@@ -2,9 +2,9 @@
 
 use faultline_lab::fix::FixAsk;
 use faultline_lab::message::{FromWorker, Topic};
+use faultline_player::base::jobs::{Job, WorkerNews};
 
 use super::attempts::{Attempt, Subject};
-use crate::page::base::jobs::{Job, WorkerNews};
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 

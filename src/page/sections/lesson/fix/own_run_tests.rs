@@ -4,13 +4,13 @@ use faultline_engine::fix::Grade;
 use faultline_engine::script::fix_it::Expected;
 use faultline_engine::words::Lang;
 use faultline_lessons::LESSONS;
+use faultline_player::base::message::PageMessage;
+use faultline_player::player::scripts;
 use faultline_tiers::sweep;
 
 use super::FixMessage::{Back, Choose};
 use super::staging::AttackResult::{Harms, Stopped};
 use super::tests::{NEXT, at, reloaded};
-use crate::page::base::message::PageMessage;
-use crate::page::player::scripts;
 use crate::page::shell::state::State;
 
 const LOCK: &str = "the-lock-that-expired";

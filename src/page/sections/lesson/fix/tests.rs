@@ -8,12 +8,12 @@ use faultline_kernel::{Action, NodeId};
 use faultline_lab::Runner;
 use faultline_lab::message::Topic;
 use faultline_lessons::{LESSONS, own};
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::player::{PlayerMessage, scripts};
 use faultline_tiers::sweep;
 
 use super::FixMessage::{self, Attack, Choose, Stop, Write};
-use crate::page::base::message::PageMessage;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::{PlayerMessage, scripts};
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::ClassMessage;

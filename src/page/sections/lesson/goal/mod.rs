@@ -7,13 +7,13 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::json;
 use faultline_lessons::{GoalRecord, LessonState};
+use faultline_player::player::cx::PageCx;
 
 use super::RunScreen;
 use crate::class::exercise::Work;
 use crate::class::goal::{GoalCounts, GoalMove, GoalSlide};
 use crate::class::lead::SlidePosition;
 use crate::class::screen::{Bilingual, Phase, Shown};
-use crate::page::player::cx::PageCx;
 use crate::page::sections::SectionCx;
 
 const COUNT: Text =

@@ -2,13 +2,13 @@
 
 use faultline_engine::explain::weak_spots::{Spot, SpotTarget};
 use faultline_lessons::GoalTry;
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::message::PageMessage;
 
 use super::*;
 use crate::class::exercise::SolutionCounts;
 use crate::class::results::Tally;
 use crate::class::screen::ClassReport;
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::message::PageMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::lesson::speaker::prompt;

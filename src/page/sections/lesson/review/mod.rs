@@ -5,10 +5,10 @@ mod tests;
 pub(crate) mod view;
 
 use faultline_lessons::chapters;
+use faultline_player::base::route::Route;
+use faultline_player::player::cx::PageCx;
 
 use super::RunScreen;
-use crate::page::base::route::Route;
-use crate::page::player::cx::PageCx;
 use crate::page::sections::SectionCx;
 
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -12,13 +12,13 @@ use faultline_lessons::break_it::BreakIt;
 use faultline_lessons::chapters::CHAPTERS;
 use faultline_lessons::listings::{LineId, Listings};
 use faultline_lessons::{Lesson, Review};
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::route::Route;
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::free_play::moves::FreePlayMessage;
 use faultline_tiers::{by_tier, sweep};
 
 use super::ReviewMessage::{GoToMoment, Hint, Restart};
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::route::Route;
-use crate::page::player::PlayerMessage;
-use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::fix::FixMessage;
 use crate::page::shell::saved::{restore, save};

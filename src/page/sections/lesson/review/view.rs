@@ -5,20 +5,20 @@ use faultline_engine::words::{Lang, Text, fix as words};
 use faultline_lessons::break_it::BreakIt;
 use faultline_lessons::listings::MarkAnswer;
 use faultline_lessons::{FIX_IT, LessonState, Review, ReviewTask};
+use faultline_player::base::route::Route;
+use faultline_player::widgets::context::{Link, sender, use_lang};
+use faultline_player::widgets::named::coloured;
 use yew::prelude::*;
 
 use super::ReviewMessage;
-use crate::page::base::route::Route;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::lesson::view::screen::NEXT;
-use crate::page::widgets::context::{Link, sender, use_lang};
-use crate::page::widgets::named::coloured;
 
 const STEPS: [(&str, Text); 3] = [
     ("mark", Text::new("Mark the line", "找出问题行")),
     ("break", Text::new("Break it", "亲手攻破")),
-    (FIX_IT, crate::page::questions::fixes::view::TITLE),
+    (FIX_IT, faultline_player::questions::fixes::view::TITLE),
 ];
 const SKIP: Text = Text::new("Skip", "跳过");
 const WHICH: Text = Text::new(

@@ -4,15 +4,15 @@
 //! parts. A part has up to four kinds of slide: its text, Fix it, its question, and the votes.
 
 use faultline_lessons::plan::Extra;
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::cx::{Effect, PageCx};
 
 use super::classroom::ClassMessage;
 use super::{LessonMessage, RunScreen};
 use crate::class::lead::{FixSlide, QuestionPhase, SlidePosition};
 use crate::class::screen::Phase;
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::cx::{Effect, PageCx};
 use crate::page::sections::SectionCx;
 
 /// A row of the agenda: a lesson's index in the course, and a slide relative to that lesson.

@@ -1,14 +1,14 @@
 use faultline_engine::words::Lang;
 use faultline_lessons::plan::{FORTY_FIVE_MINUTES, ONE_DAY, Plan, Slide, TWO_HOURS};
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::notice::Notice;
+use faultline_player::base::section::Editor;
+use faultline_player::player::PlayerMessage;
 use faultline_tiers::by_tier;
 
 use crate::class::results::ROWS_PER_SLIDE;
 use crate::class::screen::Phase;
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::message::PageMessage;
-use crate::page::base::notice::Notice;
-use crate::page::base::section::Editor;
-use crate::page::player::PlayerMessage;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::{Class, ClassMessage};
 use crate::page::sections::lesson::speaker::prompt;

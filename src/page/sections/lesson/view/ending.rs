@@ -5,24 +5,24 @@ use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, rush};
 use faultline_lessons::{LessonState, Outcome};
 use faultline_pictures::stage::CloseUp;
+use faultline_player::base::message::PageMessage;
+use faultline_player::player::Player;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::view::board::marked_headline;
+use faultline_player::questions::comparison::CompareMessage;
+use faultline_player::widgets::context::{on_click, on_press, sender, use_lang};
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::modal::Modal;
 use yew::prelude::*;
 
 use super::screen::{BREAK_IT, challenge, is_last};
-use crate::page::base::message::PageMessage;
-use crate::page::base::route::Route;
-use crate::page::player::Player;
-use crate::page::player::cx::PageCx;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::view::board::marked_headline;
-use crate::page::questions::comparison::CompareMessage;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::repair::view::links::link_from_lesson;
 use crate::page::sections::learn::view::challenge::CHALLENGE;
 use crate::page::sections::learn::view::cover::drawing;
 use crate::page::sections::lesson::{LessonMessage, RunScreen};
-use crate::page::widgets::context::{on_click, on_press, sender, use_lang};
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::modal::Modal;
+use crate::page::sections::playground::rush::presets::rush_after;
 
 pub(crate) const SIDES: [Text; 2] = [Text::new("Before", "之前"), Text::new("After", "之后")];
 pub(crate) const SAME_FAULT: Text = Text::new("After, same fault", "之后，故障相同");
@@ -145,7 +145,7 @@ pub(super) fn ways_on(
                     } else {
                         { challenge(lang, lesson) }
                     }
-                    if let Some(route) = Route::rush_after(lesson_state) {
+                    if let Some(route) = rush_after(lesson_state) {
                         <button type="button" class="link" name="to-rush" onclick={on_click(PageMessage::Follow(route.to_string()))}>{ rush::TITLE.say(lang) }</button>
                     }
                     { level }

@@ -4,17 +4,17 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::{FaultGoal, LessonState};
 use faultline_pictures::explanation::Explanation;
+use faultline_player::player::Player;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::view::board::PlayProps;
+use faultline_player::widgets::context::{on_click, sender, use_lang};
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::named::coloured;
 use yew::prelude::*;
 
 use super::terms::narrated;
 use super::your_turn::{AGAIN, PLAYING};
-use crate::page::player::Player;
-use crate::page::player::cx::PageCx;
-use crate::page::player::view::board::PlayProps;
 use crate::page::sections::lesson::LessonMessage;
-use crate::page::widgets::context::{on_click, sender, use_lang};
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::named::coloured;
 
 const MAP: Text = Text::new("Show where it works", "标出能成功的位置");
 const IN_WORDS: Text = Text::new("Tell me how", "告诉我怎么做");

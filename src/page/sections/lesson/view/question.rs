@@ -3,6 +3,9 @@
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::{Asked, LessonState, Revealed, Votes};
+use faultline_player::widgets::context::{on_click, sender};
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::prose::prose;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -12,9 +15,6 @@ use crate::class::screen::Phase;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::lesson::{LessonMessage, RunScreen};
-use crate::page::widgets::context::{on_click, sender};
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::prose::prose;
 
 const COUNT: Text = Text::new("Count hands", "统计举手人数");
 const HANDS: Text = Text::new("Hands", "举手人数");

@@ -3,17 +3,19 @@
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::{Lesson, LessonState};
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::Player;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::film::{FILMS, Film};
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::widgets::context::{Link, on_click, on_press};
+use faultline_player::widgets::named::coloured;
 use yew::prelude::*;
 
 use super::ending::ways_on;
 use super::words::{only_asks, open_task, words};
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::Player;
-use crate::page::player::cx::PageCx;
-use crate::page::player::film::{FILMS, Film};
-use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::sections::SectionCx;
 use crate::page::sections::crumb::{ALL_LESSONS, crumb};
 use crate::page::sections::learn::LearnMessage;
@@ -23,8 +25,6 @@ use crate::page::sections::lesson::review::view as review;
 use crate::page::sections::lesson::{LessonMessage, RunScreen};
 use crate::page::sections::teach::homework::view::student::receipt;
 use crate::page::sections::teach::view::class::class_here;
-use crate::page::widgets::context::{Link, on_click, on_press};
-use crate::page::widgets::named::coloured;
 
 pub(super) const BREAK_IT: Text = Text::new("Break it yourself", "亲手试试");
 const NEXT_LESSON: Text = Text::new("Next lesson", "下一课");

@@ -4,15 +4,14 @@ use std::iter::successors;
 
 use faultline_engine::words::Lang;
 use faultline_engine::words::terms::Term;
+use faultline_player::widgets::busy::next_frame;
+use faultline_player::widgets::prose::prose;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::utils::{body, document_element, window};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::platform::spawn_local;
 use yew::prelude::*;
-
-use crate::page::widgets::busy::next_frame;
-use crate::page::widgets::prose::prose;
 
 /// The card's distance from its mark and from the window's edges, in pixels.
 const MARGIN: f64 = 8.0;

@@ -2,11 +2,11 @@
 
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::LessonState;
+use faultline_player::widgets::named::coloured;
+use faultline_player::widgets::prose::prose;
 use yew::prelude::*;
 
 use super::term_card::TermMark;
-use crate::page::widgets::named::coloured;
-use crate::page::widgets::prose::prose;
 
 const TERMS: Text = Text::new("Terms:", "术语：");
 

@@ -3,6 +3,15 @@
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::{Interlude, LessonState, ReviewTask};
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::section::Section;
+use faultline_player::player::preferences::PreferencesMessage;
+use faultline_player::player::view::board::BoardProps;
+use faultline_player::player::view::steps::step_caption;
+use faultline_player::questions::why::{self, recap};
+use faultline_player::widgets::context::{Link, on_click, sender, use_lang};
+use faultline_player::widgets::named::coloured;
+use faultline_player::widgets::prose::prose;
 use yew::prelude::*;
 
 use super::goal::goal;
@@ -11,12 +20,6 @@ use super::screen::title;
 use super::terms::narrated;
 use super::your_turn::{aside, own_try, your_turn};
 use crate::class::screen::Phase;
-use crate::page::base::message::PageMessage;
-use crate::page::base::section::Section;
-use crate::page::player::preferences::PreferencesMessage;
-use crate::page::player::view::board::BoardProps;
-use crate::page::player::view::steps::step_caption;
-use crate::page::questions::why::{self, recap};
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::lesson::review::view as review;
@@ -24,9 +27,6 @@ use crate::page::sections::lesson::speaker::NOTES;
 use crate::page::sections::teach::homework::view::student::receipt;
 use crate::page::sections::teach::view::class::class_here;
 use crate::page::sections::teach::view::presenting::variation_buttons;
-use crate::page::widgets::context::{Link, on_click, sender, use_lang};
-use crate::page::widgets::named::coloured;
-use crate::page::widgets::prose::prose;
 
 const ABOUT_US: Text = Text::new(
     "Faultline runs real lock, commit and consensus protocols. Tap a machine to break one.",

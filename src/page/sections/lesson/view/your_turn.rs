@@ -4,19 +4,19 @@ use faultline_engine::script::TryKind;
 use faultline_engine::words::{Text, gesture, narrate};
 use faultline_kernel::Span;
 use faultline_lessons::{LeaseSlider, LessonState};
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::{Player, PlayerMessage};
+use faultline_player::widgets::context::{on_click, on_press, sender, use_lang};
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::named::coloured;
+use faultline_player::widgets::prose::prose;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::terms::narrated;
-use crate::page::player::cx::PageCx;
-use crate::page::player::{Player, PlayerMessage};
 use crate::page::sections::lesson::your_turn::Grip;
 use crate::page::sections::lesson::{LessonMessage, RunScreen};
 use crate::page::sections::playground::view::no_harm::NoHarmNote;
-use crate::page::widgets::context::{on_click, on_press, sender, use_lang};
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::named::coloured;
-use crate::page::widgets::prose::prose;
 
 const YOUR_TURN: Text = Text::new("Your turn: ", "轮到你了：");
 const HOW: Text = Text::new("How?", "怎么操作？");

@@ -7,8 +7,7 @@ use faultline_lab::fix::{Declarations, FixAsk, FixReport, FixVerdict};
 use faultline_lab::message::{FromWorker, Topic};
 use faultline_lessons::drafts::FirstDraft;
 use faultline_lessons::mistakes::DeclaredMistake;
-
-use crate::page::base::jobs::{Job, Jobs, WorkerNews};
+use faultline_player::base::jobs::{Job, Jobs, WorkerNews};
 
 /// The search of a finished draft, and its job.
 #[derive(Clone, Default, PartialEq)]

@@ -1,27 +1,26 @@
 //! Draws the end of a draft: the limit that it keeps, and the changes that lead from the draft to the result.
 
-use faultline_engine::Script;
-use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::own_names::Renaming;
 use faultline_engine::replay::interference;
 use faultline_engine::words::narrate::{self, protocol_title};
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
+use faultline_engine::{Script, Timeline};
 use faultline_lab::fix::FixStanding;
 use faultline_lab::rivals::RunOutcome;
 use faultline_lessons::drafts::FirstDraft;
+use faultline_player::base::route::Route;
+use faultline_player::questions::fixes::diff::CodeDiff;
+use faultline_player::questions::fixes::verdict::{ATTACK_AGAIN, NO_WORKER, VerdictView};
+use faultline_player::widgets::context::{Link, sender, use_lang};
+use faultline_player::widgets::modal::Modal;
 use yew::prelude::*;
 
 use super::ending::DraftSearch;
 use super::view::button;
 use super::{DraftMessage, OpenDraft};
-use crate::page::base::route::Route;
-use crate::page::questions::fixes::diff::CodeDiff;
-use crate::page::questions::fixes::verdict::{ATTACK_AGAIN, NO_WORKER, VerdictView};
 use crate::page::sections::SectionCx;
-use crate::page::widgets::context::{Link, sender, use_lang};
-use crate::page::widgets::modal::Modal;
 
 const FINISHED: Text = Text::new("The draft is finished", "初稿改完了");
 const WATCH: Text = Text::new("Watch", "看这次运行");

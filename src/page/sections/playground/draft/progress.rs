@@ -5,10 +5,10 @@ use faultline_engine::catalog::{Entry, Setup};
 use faultline_lab::fix::script_of;
 use faultline_lessons::drafts::{DraftMistake, FirstDraft, SetupChange};
 use faultline_lessons::mistakes::{DeclaredMistake, MistakeId};
+use faultline_player::base::route::{find_protocol, protocol_id};
+use faultline_player::player::cx::FixEvent;
 use serde::{Deserialize, Serialize};
 
-use crate::page::base::route::{find_protocol, protocol_id};
-use crate::page::player::cx::FixEvent;
 use crate::page::sections::progress::item::set;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,17 +4,18 @@ use faultline_engine::Instruction;
 use faultline_engine::explain::weak_spots::{Spot, SpotFault, SpotTarget};
 use faultline_kernel::{Action, NodeId, Span};
 use faultline_lab::message::Topic;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::questions::comparison::CompareMessage;
+use faultline_player::questions::fixes::{FixesMessage, fix_list};
+use faultline_player::questions::weak_spots::{ShownMap, SpotsMessage};
 
 use super::progress::MistakeStanding::{Fixed, Found, NotFound};
 use super::tests::{answer, faults, find, fix, node, open, reloaded, screen, standings};
 use super::*;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::player::PlayerMessage;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::questions::comparison::CompareMessage;
-use crate::page::questions::fixes::{FixesMessage, fix_list};
-use crate::page::questions::weak_spots::{ShownMap, SpotsMessage};
 use crate::page::shell::state::State;
+use crate::page::shell::tests::questions::fixes::ListedFacts;
 
 pub(super) const WALLET: &str = "wallet/check-then-debit";
 

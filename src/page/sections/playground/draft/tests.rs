@@ -3,19 +3,23 @@ use faultline_engine::{Instruction, RunFault, catalog};
 use faultline_kernel::{Action, NodeId};
 use faultline_lab::Runner;
 use faultline_lab::message::Topic;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::route::protocol_id;
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::drag::DragMessage;
+use faultline_player::player::drag::held::{FaultAim, FaultSource};
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::questions::fixes::{
+    FixesMessage, fix_in_run, fix_list, has_just_applied_fix,
+};
+use faultline_player::questions::weak_spots::{ShownMap, SpotsMessage};
 
 use super::progress::MistakeStanding::{self, Covered, Fixed, Found, NotFound};
 use super::*;
-use crate::page::base::message::PageMessage;
-use crate::page::base::route::protocol_id;
-use crate::page::player::PlayerMessage;
-use crate::page::player::drag::held::{FaultAim, FaultSource};
-use crate::page::player::drag::{DragMessage, tray_drops};
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::questions::fixes::{FixesMessage, fix_in_run, fix_list, has_just_applied_fix};
-use crate::page::questions::weak_spots::{ShownMap, SpotsMessage};
 use crate::page::shell::saved;
 use crate::page::shell::state::State;
+use crate::page::shell::tests::player::drag::tray_drops;
+use crate::page::shell::tests::questions::fixes::ListedFacts;
 
 pub(crate) fn open(protocol: &str) -> State {
     let mut page = State::new(Lang::En, true);

@@ -4,19 +4,20 @@ use faultline_engine::catalog;
 use faultline_engine::explain::weak_spots::{Spot, SpotTarget};
 use faultline_kernel::{Rng, Seed, Span};
 use faultline_lab::message::Topic;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::route::{find_protocol, protocol_id};
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::questions::comparison::CompareMessage;
+use faultline_player::questions::fixes::{FixesMessage, fix_list};
+use faultline_player::questions::weak_spots::SpotsMessage;
 use faultline_tiers::{by_tier, is_thorough};
 
 use super::progress::MistakeStanding::Found;
 use super::story_tests::{WALLET, is_aside};
 use super::tests::{answer, open, reloaded, screen, standings};
 use super::*;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::route::{find_protocol, protocol_id};
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::questions::comparison::CompareMessage;
-use crate::page::questions::fixes::{FixesMessage, fix_list};
-use crate::page::questions::weak_spots::SpotsMessage;
 use crate::page::shell::state::State;
+use crate::page::shell::tests::questions::fixes::ListedFacts;
 
 /// A visitor who presses at random.
 struct Wanderer {

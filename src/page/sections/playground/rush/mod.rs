@@ -6,7 +6,7 @@
 
 mod clock;
 mod dot_layout;
-mod presets;
+pub(crate) mod presets;
 pub(crate) mod saved;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -26,17 +26,17 @@ use faultline_kernel::Span;
 use faultline_lab::Command;
 use faultline_lab::message::{FromWorker, Topic};
 use faultline_lab::rush::RushAsk;
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::jobs::{Job, Jobs, WorkerNews};
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::cx::{Effect, PageCx};
+use faultline_player::player::run::Run;
+use faultline_player::player::{free_play, scripts};
+use faultline_player::questions::sheet::panel::{JobPanel, SheetMessage};
 
 use super::{Playground, PlaygroundScreen};
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::jobs::{Job, Jobs, WorkerNews};
-use crate::page::base::notice::Notice;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::cx::{Effect, PageCx};
-use crate::page::player::run::Run;
-use crate::page::player::{free_play, scripts};
-use crate::page::questions::sheet::panel::{JobPanel, SheetMessage};
 use crate::page::sections::{Screens, SectionCx};
 use clock::RushClock;
 

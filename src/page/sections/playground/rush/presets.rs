@@ -4,9 +4,9 @@ use faultline_engine::measure::rush::{DotKind, Fault, RushHour};
 use faultline_engine::words::Text;
 use faultline_kernel::Span;
 use faultline_lessons::LessonState;
+use faultline_player::base::route::Route;
 
 use super::{Rush, RushMessage};
-use crate::page::base::route::Route;
 
 struct Preset {
     /// The lesson that provides the setup, and offers the rush hour at its end.
@@ -69,16 +69,14 @@ const PRESETS: [Preset; 4] = [
 /// A button's text and message.
 pub(super) type SuggestedStep = (Text, RushMessage);
 
-impl Route {
-    /// Returns the route to a lesson's rush hour, if the lesson has a preset and is on its last screen.
-    pub(crate) fn rush_after(lesson_state: &LessonState) -> Option<Route> {
-        let lesson = lesson_state.lesson();
-        let has_preset = PRESETS.iter().any(|preset| preset.lesson == lesson.id);
-        if !has_preset || lesson_state.number() != lesson_state.count() {
-            return None;
-        }
-        RushHour::of(&lesson.script.setup).map(|plan| Route::rush(&plan))
+/// Returns the route to a lesson's rush hour, if the lesson has a preset and is on its last screen.
+pub(crate) fn rush_after(lesson_state: &LessonState) -> Option<Route> {
+    let lesson = lesson_state.lesson();
+    let has_preset = PRESETS.iter().any(|preset| preset.lesson == lesson.id);
+    if !has_preset || lesson_state.number() != lesson_state.count() {
+        return None;
     }
+    RushHour::of(&lesson.script.setup).map(|plan| Route::rush(&plan))
 }
 
 impl Rush {

@@ -1,12 +1,12 @@
 //! A rush hour in a saved session. Its dots are not stored: the worker recomputes them when the rush hour is shown.
 
 use faultline_engine::measure::rush::RushHour;
+use faultline_player::base::route::Route;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::runs::{RunId, Runs};
 use serde::{Deserialize, Serialize};
 
 use super::Rush;
-use crate::page::base::route::Route;
-use crate::page::player::cx::PageCx;
-use crate::page::player::runs::{RunId, Runs};
 use crate::page::sections::playground::{Playground, PlaygroundScreen};
 
 #[derive(Clone, PartialEq, Serialize, Deserialize)]

@@ -1,12 +1,13 @@
 use faultline_engine::measure::rush::Counts;
 use faultline_engine::words::Lang;
 use faultline_lab::Runner;
+use faultline_player::base::message::{AnyMessage, PageMessage};
 use proptest::prelude::*;
 
 use super::dot_layout::DotLayout;
 use super::*;
 use crate::mutated::mutated;
-use crate::page::base::message::{AnyMessage, PageMessage};
+use crate::page::sections::playground::rush::presets::rush_after;
 use crate::page::shell::state::State;
 
 const LINK: &str = "playground/lock/redis/rush-hour?set=fencing=off&rate=2\
@@ -53,7 +54,7 @@ impl RushPage {
     }
 
     fn enter_rush_hour(&mut self) {
-        let route = Route::rush_after(&self.page.run().lesson_state().unwrap()).unwrap();
+        let route = rush_after(&self.page.run().lesson_state().unwrap()).unwrap();
         self.send(PageMessage::Go(route));
         self.press(RushMessage::Turn(RushDial::Rate, 2));
     }

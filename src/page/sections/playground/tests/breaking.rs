@@ -2,9 +2,9 @@
 
 use faultline_engine::catalog::Setup;
 use faultline_lessons::{Lesson, with_cures};
+use faultline_player::base::notice::Notice;
 
 use super::*;
-use crate::page::base::notice::Notice;
 
 impl Page {
     fn from_cover(lesson: &'static str) -> Page {

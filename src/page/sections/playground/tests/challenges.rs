@@ -2,12 +2,12 @@
 
 use faultline_engine::words::Lang;
 use faultline_lessons::LESSONS;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::free_play::moves::FreePlayMessage;
 use faultline_tiers::sweep;
 
-use crate::page::base::message::PageMessage;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::free_play::moves::FreePlayMessage;
 use crate::page::sections::learn::LearnMessage;
 use crate::page::shell::state::State;
 

@@ -4,10 +4,10 @@ use faultline_arenas::card::{Cell, Item};
 use faultline_arenas::ledger::Cents;
 use faultline_engine::Script;
 use faultline_pictures::stage::{GridDrawing, Layout, StageNeeds, StageState};
+use faultline_player::player::free_play::cluster::{self, Quorum};
+use faultline_player::player::scripts;
 
 use super::*;
-use crate::page::player::free_play::cluster::{self, Quorum};
-use crate::page::player::scripts;
 
 impl Page {
     /// Opens a protocol with `replicas` replicas and with animation enabled.

@@ -6,9 +6,9 @@ use faultline_engine::explain::weak_spots::OpenFault;
 use faultline_engine::script::{FixableScript, Variation};
 use faultline_engine::{RunFault, Script, Until};
 use faultline_lessons::{Lesson, LessonState, Side};
+use faultline_player::player::untested;
 
 use super::*;
-use crate::page::player::untested;
 
 const PAUSED: &str = "run lock/redis\nset fencing off\n\nat 0s submit order 42\n\nplay 6 steps\npause worker-a 40s\n";
 

@@ -1,9 +1,9 @@
 //! The customers' buttons: their order, their limits, and why they are disabled.
 
 use faultline_engine::Script;
+use faultline_player::player::say;
 
 use super::*;
-use crate::page::player::say;
 
 impl Page {
     fn of_script(text: &str) -> Page {

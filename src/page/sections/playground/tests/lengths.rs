@@ -2,10 +2,10 @@
 
 use faultline_lab::Runner;
 use faultline_lab::message::Topic;
+use faultline_player::base::choices::Dialog;
+use faultline_player::player::free_play::length::{LengthMessage, LengthSlider, TrackState};
 
 use super::*;
-use crate::page::base::choices::Dialog;
-use crate::page::player::free_play::length::{LengthMessage, LengthSlider, TrackState};
 
 impl Page {
     fn suggested(protocol: &str) -> Page {

@@ -1,9 +1,9 @@
 //! One press performs a suggestion.
 
 use faultline_engine::RunFault;
+use faultline_player::player::scripts;
 
 use super::*;
-use crate::page::player::scripts;
 
 #[test]
 fn a_suggestion_plays_from_before_its_fault_and_the_end_includes_it() {

@@ -3,9 +3,9 @@
 use faultline_engine::Script;
 use faultline_engine::explain::what_if::{Dial, Sweep};
 use faultline_engine::words::what_if::ending_among;
+use faultline_player::questions::comparison::{CompareMessage, compared};
 
 use super::*;
-use crate::page::questions::comparison::{CompareMessage, compared};
 use crate::page::shell::saved;
 
 fn played(script: &str) -> Page {

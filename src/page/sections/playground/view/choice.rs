@@ -5,17 +5,19 @@ use faultline_engine::words::narrate::{self, protocol_title};
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::chapters::{CHAPTERS, Chapter};
+use faultline_player::base::message::AnyMessage;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::run::Run;
+use faultline_player::player::runs::RunId;
+use faultline_player::player::say::FIRST_DRAFT;
+use faultline_player::questions::comparison::COMPARE_ALL;
+use faultline_player::widgets::context::Link;
+use faultline_player::widgets::icons::{Icon, icon};
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::featured::featured;
-use crate::page::base::message::AnyMessage;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::run::Run;
-use crate::page::player::runs::RunId;
-use crate::page::player::say::FIRST_DRAFT;
-use crate::page::questions::comparison::COMPARE_ALL;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::find;
 use crate::page::sections::learn::view::finder::SearchField;
@@ -23,8 +25,6 @@ use crate::page::sections::learn::view::map::chapter_jumps;
 use crate::page::sections::playground::choice::{guarantee, protocols_in};
 use crate::page::sections::playground::draft::view::progress_badge;
 use crate::page::sections::playground::{Playground, PlaygroundMessage};
-use crate::page::widgets::context::Link;
-use crate::page::widgets::icons::{Icon, icon};
 
 const TITLE: Text = Text::new("Pick a system, then break it", "选一个系统，亲手把它弄坏");
 const LEAD: Text = Text::new(

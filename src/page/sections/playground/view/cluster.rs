@@ -7,16 +7,16 @@ use faultline_engine::words::narrate::phrase;
 use faultline_engine::words::text::fill;
 use faultline_kernel::Action;
 use faultline_pictures::stage::Icon;
+use faultline_player::base::choices::Dialog;
+use faultline_player::base::message::PageMessage;
+use faultline_player::player::PlayerMessage;
+use faultline_player::player::free_play::cluster::{self, Quorum};
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::run::Run;
+use faultline_player::widgets::context::{on_click, sender, use_lang};
 use yew::prelude::*;
 
 use super::log_table::GIVEN_LOGS;
-use crate::page::base::choices::Dialog;
-use crate::page::base::message::PageMessage;
-use crate::page::player::PlayerMessage;
-use crate::page::player::free_play::cluster::{self, Quorum};
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::run::Run;
-use crate::page::widgets::context::{on_click, sender, use_lang};
 
 const SPLIT: Text = Text::new("Split", "制造分区");
 const HEAL: Text = Text::new("Heal", "恢复网络");

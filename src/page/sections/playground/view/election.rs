@@ -6,12 +6,11 @@ use faultline_engine::Timeline;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::NodeId;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::free_play::{cluster, given_logs};
+use faultline_player::player::run::Run;
+use faultline_player::widgets::context::on_click;
 use yew::prelude::*;
-
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::free_play::{cluster, given_logs};
-use crate::page::player::run::Run;
-use crate::page::widgets::context::on_click;
 
 const WHO: Text = Text::new("Who can be elected?", "谁能当选？");
 const HOW: Text = Text::new(

@@ -3,13 +3,13 @@
 use faultline_engine::words::Text;
 use faultline_engine::words::narrate::protocol_title;
 use faultline_lessons::chapters::{CHAPTERS, Cover};
+use faultline_player::base::route::{Route, find_protocol};
+use faultline_player::widgets::context::Link;
 use yew::prelude::*;
 
-use crate::page::base::route::{Route, find_protocol};
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::view::cover::LessonPicture;
 use crate::page::sections::playground::draft::view::progress_badge;
-use crate::page::widgets::context::Link;
 
 const LABEL: Text = Text::new("Well-known systems", "常见系统");
 
@@ -132,8 +132,9 @@ fn card(cx: &SectionCx, system: &'static FeaturedSystem, turn: u32) -> Option<Ht
 
 #[cfg(test)]
 mod tests {
+    use faultline_player::base::route::protocol_id;
+
     use super::*;
-    use crate::page::base::route::protocol_id;
     use crate::page::sections::learn::view::cover::usual_cards;
 
     #[cfg(not(target_arch = "wasm32"))]

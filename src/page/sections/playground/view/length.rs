@@ -5,12 +5,12 @@ use faultline_engine::words::text::labelled;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::Span;
 use faultline_lab::tracks::{LengthRange, TrackStretch};
+use faultline_player::player::free_play::length::{LengthMessage, LengthSlider, TrackState};
+use faultline_player::widgets::context::{sender, use_lang};
+use faultline_player::widgets::track_slider::TrackSlider;
 use yew::prelude::*;
 
 use super::story::use_in_sight;
-use crate::page::player::free_play::length::{LengthMessage, LengthSlider, TrackState};
-use crate::page::widgets::context::{sender, use_lang};
-use crate::page::widgets::track_slider::TrackSlider;
 
 const FOR_GOOD: Text = Text::new("for good", "永久");
 const UNTIL_BACK: Text = Text::new("until back", "直到恢复");

@@ -4,13 +4,12 @@ use faultline_arenas::settings::{GivenLogs, LogsError, TypedLog};
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Text, narrate};
+use faultline_player::player::free_play::cluster;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::run::Run;
+use faultline_player::widgets::context::{send, use_lang};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
-
-use crate::page::player::free_play::cluster;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::run::Run;
-use crate::page::widgets::context::{send, use_lang};
 
 pub(crate) const GIVEN_LOGS: Text = Text::new("Start from given logs", "从给定的日志开始");
 const HOW: Text = Text::new(

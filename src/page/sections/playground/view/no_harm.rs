@@ -8,15 +8,15 @@ use faultline_engine::replay::interference::{Interference, Source};
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate, say};
 use faultline_pictures::explanation::HarmlessInquiry;
+use faultline_player::player::free_play;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::run::Run;
+use faultline_player::player::view::board::PlayProps;
+use faultline_player::widgets::busy;
+use faultline_player::widgets::context::{on_click, sender, use_lang};
 use yew::prelude::*;
 
 use super::story::use_in_sight;
-use crate::page::player::free_play;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::run::Run;
-use crate::page::player::view::board::PlayProps;
-use crate::page::widgets::busy;
-use crate::page::widgets::context::{on_click, sender, use_lang};
 
 const REPEATED: Text = Text::new(
     "No harm done, though a request comes twice: {}",

@@ -5,6 +5,20 @@ use std::rc::Rc;
 use faultline_engine::words::Text;
 use faultline_engine::words::narrate::phrase;
 use faultline_lessons::drafts::FirstDraft;
+use faultline_player::base::route::protocol_id;
+use faultline_player::base::section::Section;
+use faultline_player::player::Player;
+use faultline_player::player::cured_runs::cured_runs;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::drag::view::tray;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::free_play::requests::RequestButton;
+use faultline_player::player::free_play::{self, cluster};
+use faultline_player::player::run::Run;
+use faultline_player::player::say::BEGIN_AGAIN;
+use faultline_player::questions::fixes::has_just_applied_fix;
+use faultline_player::questions::row::{settings_link, to_search, to_settings};
+use faultline_player::widgets::context::{on_click, use_lang};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -14,19 +28,6 @@ use super::faults::faults;
 use super::no_harm::NoHarmNote;
 use super::switches::switches;
 use super::tasks::Tasks;
-use crate::page::base::route::protocol_id;
-use crate::page::base::section::Section;
-use crate::page::player::Player;
-use crate::page::player::cured_runs::cured_runs;
-use crate::page::player::cx::PageCx;
-use crate::page::player::drag::view::tray;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::free_play::requests::RequestButton;
-use crate::page::player::free_play::{self, cluster};
-use crate::page::player::run::Run;
-use crate::page::player::say::BEGIN_AGAIN;
-use crate::page::questions::fixes::has_just_applied_fix;
-use crate::page::questions::row::{settings_link, to_search, to_settings};
 use crate::page::sections::SectionCx;
 use crate::page::sections::code::view::sql;
 use crate::page::sections::lesson::RunScreen;
@@ -36,7 +37,6 @@ use crate::page::sections::playground::draft::OpenDraft;
 use crate::page::sections::playground::draft::view::{
     left_note, mistakes, reset_link, version_choice,
 };
-use crate::page::widgets::context::{on_click, use_lang};
 
 const DEFAULTS: Text = Text::new("Use the defaults", "改用默认设置");
 const SETTINGS: Text = Text::new("Settings", "设置");

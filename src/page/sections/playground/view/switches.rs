@@ -6,14 +6,13 @@ use faultline_engine::script::Change;
 use faultline_engine::words::terms::PROTOCOL;
 use faultline_engine::words::{Text, narrate};
 use faultline_lessons::Lesson;
+use faultline_player::base::route::{find_protocol, protocol_id};
+use faultline_player::player::Player;
+use faultline_player::player::cx::PageCx;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::settings::form::THE_MISTAKE;
+use faultline_player::widgets::context::on_click;
 use yew::prelude::*;
-
-use crate::page::base::route::{find_protocol, protocol_id};
-use crate::page::player::Player;
-use crate::page::player::cx::PageCx;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::settings::form::THE_MISTAKE;
-use crate::page::widgets::context::on_click;
 
 const TITLE: Text =
     Text::new("Switches: a flip plays your faults again", "开关：切换后重放你的故障");

@@ -4,17 +4,17 @@ use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
+use faultline_player::player::free_play;
+use faultline_player::player::free_play::moves::FreePlayMessage;
+use faultline_player::player::free_play::tasks::{Attack, Task};
+use faultline_player::player::run::Run;
+use faultline_player::widgets::context::{on_press, use_lang};
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::named::coloured;
 use yew::prelude::*;
 
 use super::story::use_in_sight;
-use crate::page::player::free_play;
-use crate::page::player::free_play::moves::FreePlayMessage;
-use crate::page::player::free_play::tasks::{Attack, Task};
-use crate::page::player::run::Run;
 use crate::page::sections::learn::view::list::DONE;
-use crate::page::widgets::context::{on_press, use_lang};
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::named::coloured;
 
 const TITLE: Text = Text::new("Try this", "试一试");
 const AS_TAUGHT: Text = Text::new("As in the lesson: {}.", "照课上的做法：{}。");

@@ -15,14 +15,14 @@ use std::sync::Arc;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::editing::{Edit, EditedLesson, Field};
 use faultline_lessons::{Lesson, find, own};
+use faultline_player::base::message::sendable;
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Editor;
 
 use super::TeachMessage;
 use super::course::lesson_troubles;
 use super::view::deck::SlideKind;
-use crate::page::base::message::sendable;
-use crate::page::base::notice::Notice;
-use crate::page::base::route::Route;
-use crate::page::base::section::Editor;
 use crate::page::sections::SectionCx;
 use crate::page::sections::code::CodeMessage;
 

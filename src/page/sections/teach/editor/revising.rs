@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use faultline_lessons::{Lesson, LessonState};
+use faultline_player::base::route::Route;
+use faultline_player::player::cx::PageCx;
 
-use crate::page::base::route::Route;
-use crate::page::player::cx::PageCx;
 use crate::page::sections::SectionCx;
 
 impl SectionCx {

@@ -5,18 +5,18 @@ use faultline_engine::words::Lang;
 use faultline_lessons::editing::{Edit, Field};
 use faultline_lessons::find;
 use faultline_lessons::plan::Plan;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::route::Route;
+use faultline_player::base::section::{Editor, Section};
+use faultline_player::questions::why::recap;
 
 use super::EditorMessage;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::route::Route;
-use crate::page::base::section::{Editor, Section};
-use crate::page::player::run_link::tests::shows;
-use crate::page::questions::why::recap;
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::teach::TeachMessage;
 use crate::page::shell::saved::tab::{SESSION, Store};
 use crate::page::shell::saved::testing::{Browser, OpenTab};
 use crate::page::shell::state::State;
+use crate::page::shell::tests::player::run_link::shows;
 
 const TALK: &str = "title Charged twice\n# Of 3 March.\nrun lock/redis\nset fencing off\nat 0s submit order 42\n\
     when worker-a acquires pause worker-a 40s\nplay until worker-a acquires\nsay One.\nplay until quiet\nsay Two.\n";

@@ -5,6 +5,8 @@ use faultline_engine::words::{Lang, Text};
 use faultline_lessons::exercise::{Exercise, ExerciseKind};
 use faultline_lessons::find;
 use faultline_lessons::levels::{self, Level};
+use faultline_player::base::unread_file::UnreadFile;
+use faultline_player::player::scripts;
 use serde::{Deserialize, Serialize};
 
 use super::Homework;
@@ -14,8 +16,6 @@ use super::task::HomeworkTask;
 use crate::class::exercise::Work;
 use crate::class::judge::{Solution, judge_on_page};
 use crate::class::results::spreadsheet;
-use crate::page::base::unread_file::UnreadFile;
-use crate::page::player::scripts;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 

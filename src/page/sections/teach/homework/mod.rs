@@ -10,15 +10,15 @@ mod tests;
 pub(crate) mod view;
 
 use faultline_lessons::exercise::Exercise;
+use faultline_player::base::message::sendable;
+use faultline_player::base::notice::Deleted;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::base::unread_file::UnreadFile;
 use serde::{Deserialize, Serialize};
 
 use crate::class::exercise::Work;
 use crate::class::judge;
-use crate::page::base::message::sendable;
-use crate::page::base::notice::Deleted;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::base::unread_file::UnreadFile;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::progress::Progress;
@@ -103,19 +103,17 @@ impl Homework {
     }
 }
 
-impl Route {
-    /// Returns the route to the tasks with these ids: `learn/homework/locks-break.repair-undo`.
-    fn homework(ids: &[String]) -> Route {
-        let tasks = ids.iter().filter_map(|id| HomeworkTask::with_id(id));
-        Route::Homework(tasks.map(HomeworkTask::short_name).collect::<Vec<_>>().join("."))
-    }
+/// Returns the route to the tasks with these ids: `learn/homework/locks-break.repair-undo`.
+fn route_to_tasks(ids: &[String]) -> Route {
+    let tasks = ids.iter().filter_map(|id| HomeworkTask::with_id(id));
+    Route::Homework(tasks.map(HomeworkTask::short_name).collect::<Vec<_>>().join("."))
 }
 
 impl Progress {
     /// Returns the route to the student's homework, if there is one.
     pub(crate) fn homework_route(&self) -> Option<Route> {
         let homework = &self.homework;
-        (!homework.tasks.is_empty()).then(|| Route::homework(&homework.tasks))
+        (!homework.tasks.is_empty()).then(|| route_to_tasks(&homework.tasks))
     }
 
     fn task_status(&self, task: HomeworkTask) -> TaskStatus {

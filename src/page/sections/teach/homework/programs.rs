@@ -5,11 +5,11 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::repair::{RepairAsk, RepairReport, Translations};
 use faultline_lessons::levels::{self, Level};
+use faultline_player::base::route::Route;
 
 use super::Homework;
 use super::task::HomeworkTask;
 use crate::class::exercise::Work;
-use crate::page::base::route::Route;
 use crate::page::sections::progress::Progress;
 
 /// The maximum size of a program in a hand-in, in bytes.

@@ -3,15 +3,15 @@ use faultline_kernel::Span;
 use faultline_lab::Runner;
 use faultline_lab::message::{FromWorker, Topic};
 use faultline_lessons::{LessonState, levels};
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::notice::Notice;
+use faultline_player::player::PlayerMessage;
 use proptest::prelude::*;
 
 use super::code::{Damaged, read_all};
 use super::marking::{MOST_HAND_INS, Marking, given, solved};
 use super::*;
 use crate::mutated::mutated;
-use crate::page::base::message::PageMessage;
-use crate::page::base::notice::Notice;
-use crate::page::player::PlayerMessage;
 use crate::page::sections::learn::repair::RepairMessage;
 use crate::page::sections::lesson::fix::FixMessage;
 use crate::page::sections::lesson::review::ReviewMessage;

@@ -4,20 +4,20 @@ use faultline_engine::words::Text;
 use faultline_lessons::chapters;
 use faultline_lessons::exercise::ExerciseKind;
 use faultline_lessons::plan::Plan;
+use faultline_player::base::message::AnyMessage;
+use faultline_player::widgets::context::{on_click, use_lang};
 use yew::prelude::*;
 
 use super::class::{class_code, class_here};
 use super::courses::{OPTIONAL, YOURS, clock};
 use super::presenting::remote;
 use crate::class::lead::SlidePosition;
-use crate::page::base::message::AnyMessage;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::lesson::turning::AgendaItem;
 use crate::page::sections::teach::TeachMessage;
 use crate::page::sections::teach::course::{agenda, built_in};
-use crate::page::widgets::context::{on_click, use_lang};
 
 pub(crate) const GO_TO: Text = Text::new("Go to a slide", "跳转到幻灯片");
 const PARTS: Text = Text::new("Parts of this lesson:", "本课各部分：");

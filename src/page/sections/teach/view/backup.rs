@@ -3,9 +3,8 @@
 //! It is kept in memory, as the browser's disk may be the full one. It is also stored, for a reload and for the tab in
 //! which a new trainer's link opens.
 
+use faultline_player::widgets::browser::storage;
 use gloo::utils::window;
-
-use crate::page::widgets::browser::storage;
 
 pub(super) struct Backup {
     pub(super) text: Option<String>,

@@ -3,19 +3,19 @@
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_lab::json;
+use faultline_player::base::choices::Dialog;
+use faultline_player::base::message::PageMessage;
+use faultline_player::widgets::context::{on_click, use_lang};
+use faultline_player::widgets::sharing::{STUDENTS, qr};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CustomEvent, CustomEventInit};
 use yew::prelude::*;
 
 use crate::class::goal::GoalSlide;
 use crate::class::screen::{Phase, site_at};
-use crate::page::base::choices::Dialog;
-use crate::page::base::message::PageMessage;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::lesson::classroom::{Class, ClassMessage};
-use crate::page::widgets::context::{on_click, use_lang};
-use crate::page::widgets::sharing::{STUDENTS, qr};
 
 pub(crate) const TITLE: Text = Text::new("Vote by phone", "用手机投票");
 const HERE: Text = Text::new("Phones here: {}", "已有 {} 部手机加入");

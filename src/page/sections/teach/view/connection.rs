@@ -9,6 +9,8 @@ use std::time::Duration;
 
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::json;
+use faultline_player::widgets::context::{send, use_lang};
+use faultline_player::widgets::modal::CLOSE;
 use gloo::timers::callback::Timeout;
 use gloo::utils::window;
 use js_sys::Reflect;
@@ -21,8 +23,6 @@ use yew::prelude::*;
 use super::backup::Backup;
 use crate::class::screen::{ANOTHER_CLASS, ClassReport, START_HEADER, Shown};
 use crate::page::sections::lesson::classroom::ClassMessage;
-use crate::page::widgets::context::{send, use_lang};
-use crate::page::widgets::modal::CLOSE;
 
 /// The global in which `static/start.js` leaves the secret that it has taken out of the address.
 const SECRET: &str = "faultlineClassSecret";

@@ -2,6 +2,7 @@
 
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
+use faultline_player::widgets::context::{on_click, use_lang};
 use gloo::timers::callback::Interval;
 use js_sys::Date;
 use yew::prelude::*;
@@ -9,7 +10,6 @@ use yew::prelude::*;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::lesson::classroom::ClassMessage;
-use crate::page::widgets::context::{on_click, use_lang};
 
 const UNTIL: Text = Text::new("We go on at {}", "{} 继续");
 const OVER: Text = Text::new("Time is up", "时间到");

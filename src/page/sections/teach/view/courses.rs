@@ -4,19 +4,19 @@ use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::find;
 use faultline_lessons::plan::{Extra, Plan, Row, Slide};
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::route::Route;
+use faultline_player::widgets::context::{Link, on_click, send, use_lang};
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::jump::jump;
 use yew::prelude::*;
 
 use super::materials::Materials;
 use super::{PLANNER, rehearsal};
-use crate::page::base::message::PageMessage;
-use crate::page::base::route::Route;
 use crate::page::sections::SectionCx;
 use crate::page::sections::learn::view::list::MINUTES;
 use crate::page::sections::teach::TeachMessage;
 use crate::page::sections::teach::course::built_in;
-use crate::page::widgets::context::{Link, on_click, send, use_lang};
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::jump::jump;
 
 pub(super) const YOURS: Text = Text::new("Your course", "你的课程");
 pub(super) const OPTIONAL: Text = Text::new("skip if late", "时间不够可跳过");

@@ -3,18 +3,18 @@
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_lessons::exercise::Exercise;
+use faultline_player::base::message::AnyMessage;
+use faultline_player::player::cx::PageCx;
+use faultline_player::widgets::context::sender;
+use faultline_player::widgets::prose::prose;
 use yew::prelude::*;
 
 use super::class::class_code;
 use crate::class::exercise::SolutionCounts;
 use crate::class::results::GROUP;
-use crate::page::base::message::AnyMessage;
-use crate::page::player::cx::PageCx;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::lesson::{LessonMessage, RunScreen};
-use crate::page::widgets::context::sender;
-use crate::page::widgets::prose::prose;
 
 const UNNAMED: Text = Text::new("Solution {}", "解法 {}");
 const RETURN: Text = Text::new("Back to the lesson", "返回课程");

@@ -7,23 +7,25 @@ use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::plan::{Plan, Row, Slide};
 use faultline_lessons::{Lesson, LessonState, find};
+use faultline_player::base::route::Route;
+use faultline_player::player::diagram::TimelineView;
+use faultline_player::player::listing::printed_code::{
+    exercise_code, printed_code, printed_cure, printed_fixes,
+};
+use faultline_player::player::run::Run;
+use faultline_player::questions::share::export::{Export, use_exports};
+use faultline_player::widgets::context::use_lang;
+use faultline_player::widgets::modal::Modal;
+use faultline_player::widgets::prose::prose;
+use faultline_player::widgets::sharing::{
+    COPY_OF, Copied, LOCAL, link_for_others, links_are_local, qr,
+};
+use faultline_player::widgets::{browser, busy};
 use yew::prelude::*;
 
 use super::courses::{OPTIONAL, clock};
 use super::deck::print;
-use crate::page::base::route::Route;
-use crate::page::player::diagram::TimelineView;
-use crate::page::player::listing::printed_code::{
-    exercise_code, printed_code, printed_cure, printed_fixes,
-};
-use crate::page::player::run::Run;
-use crate::page::questions::share::export::{Export, use_exports};
 use crate::page::sections::teach::course::course_link;
-use crate::page::widgets::context::use_lang;
-use crate::page::widgets::modal::Modal;
-use crate::page::widgets::prose::prose;
-use crate::page::widgets::sharing::{COPY_OF, Copied, LOCAL, link_for_others, links_are_local, qr};
-use crate::page::widgets::{browser, busy};
 
 const TITLE: Text = Text::new("Link and hand-out", "链接与讲义");
 const GLOSS: Text = Text::new(

@@ -16,16 +16,16 @@ mod results;
 pub(crate) mod slide;
 
 use faultline_engine::words::Text;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::widgets::jump::jump;
 use yew::prelude::*;
 
 use super::Teach;
 use super::homework::view as homework;
 use super::homework::view::trainer::Trainer;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use crate::page::sections::SectionCx;
 use crate::page::sections::progress::view::file_and_bin;
-use crate::page::widgets::jump::jump;
 use own_lessons::OwnLessons;
 use planner::Planner;
 

@@ -2,21 +2,21 @@
 
 use faultline_engine::words::Text;
 use faultline_lessons::find;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::notice::Notice;
+use faultline_player::player::run::Run;
+use faultline_player::widgets::busy;
+use faultline_player::widgets::context::{Link, on_click, send, use_lang};
+use faultline_player::widgets::download::download;
+use faultline_player::widgets::files::{MOST_CODE_MB, read_all, take_chosen};
+use faultline_player::widgets::jump::jump_to;
+use faultline_player::widgets::prose::prose;
 use yew::prelude::*;
 
 use super::{OWN_LESSONS, rehearsal};
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::notice::Notice;
-use crate::page::player::run::Run;
 use crate::page::sections::code::CodeMessage;
 use crate::page::sections::code::run_lesson::view::MakeLesson;
 use crate::page::sections::teach::{NEW_LESSON, TeachMessage};
-use crate::page::widgets::busy;
-use crate::page::widgets::context::{Link, on_click, send, use_lang};
-use crate::page::widgets::download::download;
-use crate::page::widgets::files::{MOST_CODE_MB, read_all, take_chosen};
-use crate::page::widgets::jump::jump_to;
-use crate::page::widgets::prose::prose;
 
 pub(super) const TITLE: Text = Text::new("Your own lessons", "你自己写的课");
 const GLOSS: Text = Text::new(

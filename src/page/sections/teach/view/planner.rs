@@ -6,6 +6,7 @@ use faultline_lessons::chapters::CHAPTERS;
 use faultline_lessons::find;
 use faultline_lessons::plan::{AS_NEEDED, Plan};
 use faultline_pictures::slide_fit::SlideWords;
+use faultline_player::widgets::context::{Link, on_click, send, sender, use_lang};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -13,7 +14,6 @@ use super::courses::{CourseOutline, YOURS, duration, length};
 use super::{OWN_LESSONS, own_lessons, rehearsal};
 use crate::page::sections::teach::TeachMessage;
 use crate::page::sections::teach::course::{LESSON_MINUTES, LONGEST_TITLE, built_in, paced};
-use crate::page::widgets::context::{Link, on_click, send, sender, use_lang};
 
 const BY_CHAPTER: Text = Text::new("Chapters", "章节");
 const CORE: Text = Text::new("core", "核心");

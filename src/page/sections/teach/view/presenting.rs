@@ -2,23 +2,24 @@
 
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Text, rush};
+use faultline_player::base::choices::Dialog;
+use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::widgets::context::on_click;
+use faultline_player::widgets::icons::{Icon, chevron, icon};
 use yew::prelude::*;
 
 use super::agenda::GO_TO;
 use super::class::{self, class_here};
 use super::exercise;
-use crate::page::base::choices::Dialog;
-use crate::page::base::message::{AnyMessage, PageMessage};
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::lesson::speaker::NOTES;
 use crate::page::sections::lesson::view::screen::{NEXT, PREVIOUS};
 use crate::page::sections::lesson::{LessonMessage, RunScreen};
+use crate::page::sections::playground::rush::presets::rush_after;
 use crate::page::sections::playground::rush::view::BACK;
-use crate::page::widgets::context::on_click;
-use crate::page::widgets::icons::{Icon, chevron, icon};
 
 const SLIDES: Text = Text::new("Slides that run", "会运行的幻灯片");
 const ON_SLIDES: Text = Text::new(
@@ -88,7 +89,7 @@ pub(crate) fn remote(screen: &RunScreen, cx: &SectionCx, to_rush: Option<Route>)
     };
     let lesson_state =
         if screen.slide(cx).is_none() { screen.run(cx).lesson_state() } else { None };
-    let after_lesson = lesson_state.and_then(|lesson_state| Route::rush_after(&lesson_state));
+    let after_lesson = lesson_state.and_then(|lesson_state| rush_after(&lesson_state));
     let is_first = screen.is_at_title(cx);
     let button = |name: &'static str, sign: Html, label: &'static str, does: AnyMessage| {
         let disabled = is_first && name == "previous";

@@ -2,14 +2,14 @@
 
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
+use faultline_player::widgets::context::on_click;
+use faultline_player::widgets::download::download;
 use yew::prelude::*;
 
 use crate::class::results::{Cohort, HEADS, ROWS_PER_SLIDE, Tally, cohorts, csv, hardest_first};
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::teach::TeachMessage;
-use crate::page::widgets::context::on_click;
-use crate::page::widgets::download::download;
 
 const PAGE: Text = Text::new("{} · page {} of {}", "{} · 第 {} 页，共 {} 页");
 const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");

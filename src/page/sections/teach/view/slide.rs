@@ -3,19 +3,19 @@
 use faultline_engine::words::Lang;
 use faultline_lessons::Lesson;
 use faultline_lessons::plan::{Plan, Slide};
+use faultline_player::player::listing::printed_code::exercise_code;
+use faultline_player::widgets::prose::prose;
+use faultline_player::widgets::sharing::{link_for_others, qr};
 use yew::prelude::*;
 
 use super::countdown::countdown;
 use super::presenting::remote;
 use super::results;
-use crate::page::player::listing::printed_code::exercise_code;
 use crate::page::sections::SectionCx;
 use crate::page::sections::crumb::crumb;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::lesson::view::screen::buttons;
 use crate::page::sections::lesson::view::words::answer;
-use crate::page::widgets::prose::prose;
-use crate::page::widgets::sharing::{link_for_others, qr};
 
 pub(crate) fn slide(screen: &RunScreen, cx: &SectionCx, slide: Slide) -> Html {
     let lang = cx.lang();

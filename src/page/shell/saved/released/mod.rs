@@ -6,12 +6,12 @@ pub(super) mod version2;
 use std::sync::Arc;
 
 use faultline_lessons::{Bookmark, LessonState, Side, released};
+use faultline_player::player::inspect::InspectTab;
+use faultline_player::player::preferences::saved::SavedPreferences;
 use serde::Deserialize;
 
 use super::format::{Record, SavedRecipe, Session};
 use super::run::SavedLesson;
-use crate::page::player::inspect::InspectTab;
-use crate::page::player::preferences::saved::SavedPreferences;
 
 /// A saved lesson of any release: it has a bookmark, or the numbers of [`released::bookmark`].
 #[derive(Deserialize)]
@@ -34,20 +34,18 @@ impl From<AnyLesson> for SavedLesson {
     }
 }
 
-impl SavedPreferences {
-    /// Opens Inspect at the last of the panels that were open side by side.
-    pub(super) fn with_inspect_tab(&self) -> SavedPreferences {
-        let last = self.tabs.iter().rev().find_map(|name| match name.as_str() {
-            "steps" => Some(InspectTab::Steps),
-            "laws" => Some(InspectTab::Laws),
-            "node" => Some(InspectTab::Machines),
-            _ => None,
-        });
-        SavedPreferences {
-            inspect_tab: self.inspect_tab.or(last),
-            shows_tools: self.shows_tools.or(Some(!self.tabs.is_empty())),
-            ..self.clone()
-        }
+/// Opens Inspect at the last of the panels that were open side by side.
+pub(super) fn with_inspect_tab(saved: &SavedPreferences) -> SavedPreferences {
+    let last = saved.tabs.iter().rev().find_map(|name| match name.as_str() {
+        "steps" => Some(InspectTab::Steps),
+        "laws" => Some(InspectTab::Laws),
+        "node" => Some(InspectTab::Machines),
+        _ => None,
+    });
+    SavedPreferences {
+        inspect_tab: saved.inspect_tab.or(last),
+        shows_tools: saved.shows_tools.or(Some(!saved.tabs.is_empty())),
+        ..saved.clone()
     }
 }
 

@@ -4,13 +4,13 @@ use std::str::FromStr;
 
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
+use faultline_player::base::choices::Theme;
+use faultline_player::base::notice::{Part, Unreadable};
+use faultline_player::player::pace::Speed;
+use faultline_player::player::preferences::saved::SavedPreferences;
+use faultline_player::player::saved_timeline::{SavedBranch, SavedTimeline};
 
 use super::fields::Reader;
-use crate::page::base::choices::Theme;
-use crate::page::base::notice::{Part, Unreadable};
-use crate::page::player::pace::Speed;
-use crate::page::player::preferences::saved::SavedPreferences;
-use crate::page::player::saved_timeline::{SavedBranch, SavedTimeline};
 use crate::page::shell::saved::format::{Record, SavedChallenge, SavedRecipe, Session, Workspace};
 use crate::page::shell::saved::run::{SavedLesson, SavedRun};
 

@@ -11,13 +11,13 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::repair::RepairReport;
 use faultline_lessons::levels;
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::prose::prose;
 use yew::prelude::*;
 
 use super::figure::FoundRun;
 use crate::page::sections::code::view::answer::OLDER;
 use crate::page::sections::learn::repair::checks::CheckedProgram;
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::prose::prose;
 
 const OWN: Text = Text::new("Test your own transfer", "测试你自己的转账代码");
 const INVITATION: Text = Text::new(

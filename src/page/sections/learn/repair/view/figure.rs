@@ -7,18 +7,18 @@ use faultline_engine::words::{Lang, Text};
 use faultline_lab::repair::RepairReport;
 use faultline_pictures::explanation::Explanation;
 use faultline_pictures::scene::Scene;
+use faultline_player::player::diagram::shapes::{px, tone};
+use faultline_player::player::diagram::size::use_size;
+use faultline_player::player::diagram::under_and_over;
+use faultline_player::player::scripts;
+use faultline_player::widgets::context::{sender, use_lang};
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::interpreters::use_loaded;
+use faultline_player::widgets::named::coloured;
 use yew::prelude::*;
 
-use crate::page::player::diagram::shapes::{px, tone};
-use crate::page::player::diagram::size::use_size;
-use crate::page::player::diagram::under_and_over;
-use crate::page::player::scripts;
 use crate::page::sections::code::view::loading::loading;
 use crate::page::sections::learn::repair::RepairMessage;
-use crate::page::widgets::context::{sender, use_lang};
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::interpreters::use_loaded;
-use crate::page::widgets::named::coloured;
 
 const STEP_THROUGH: Text = Text::new("Step through this run", "单步查看这次运行");
 const STEP_THROUGH_PASS: Text = Text::new("Step through a run", "单步查看一次运行");

@@ -6,21 +6,21 @@ use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lab::repair::check_titles;
 use faultline_lessons::levels::{self, Level};
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::widgets::context::{Link, sender, use_lang, way_back};
+use faultline_player::widgets::interpreters::use_loaded;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::answer::{AnswerFrame, answer, help, line_marks, paragraph};
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use crate::page::sections::SectionCx;
 use crate::page::sections::code::view::area::{CodeArea, go_to_line};
 use crate::page::sections::code::view::frame::{ANSWER, use_shortcut};
 use crate::page::sections::learn::repair::checks::CheckedProgram;
 use crate::page::sections::learn::repair::work::{LevelWork, SOLUTION};
-use crate::page::sections::learn::repair::{RepairMessage, TITLE};
+use crate::page::sections::learn::repair::{RepairMessage, TITLE, level_route};
 use crate::page::sections::teach::homework::view::student;
-use crate::page::widgets::context::{Link, sender, use_lang, way_back};
-use crate::page::widgets::interpreters::use_loaded;
 
 const LEVEL: Text = Text::new("Level {}", "第 {} 关");
 const SOLVED_LEVEL: Text = Text::new("Level {}, solved", "第 {} 关，已通过");
@@ -83,7 +83,7 @@ fn head(cx: &SectionCx, level: &Level) -> Html {
         let label =
             fill(if is_solved { SOLVED_LEVEL } else { LEVEL }.say(lang), &[number.to_string()]);
         html! {
-            <Link to={Route::level(other)} is_current={other.id == level.id} class={classes!(is_solved.then_some("solved"))}>
+            <Link to={level_route(other)} is_current={other.id == level.id} class={classes!(is_solved.then_some("solved"))}>
                 <span role="img" aria-label={label} title={other.title.say(lang)}>{ number }</span>
             </Link>
         }
@@ -121,7 +121,7 @@ fn onward(cx: &SectionCx, level: &Level) -> Html {
     let lang = cx.lang();
     let at = levels::all().iter().position(|other| other.id == level.id).unwrap_or(0);
     let (to, label) = match cx.progress.unsolved_level(at) {
-        Some(next) => (Route::level(next), labelled(lang, NEXT.say(lang), next.title.say(lang))),
+        Some(next) => (level_route(next), labelled(lang, NEXT.say(lang), next.title.say(lang))),
         None => (Route::Home(Section::Learn), ALL_SOLVED.say(lang).into()),
     };
     html! { <Link {to} class="checks-next">{ label }</Link> }

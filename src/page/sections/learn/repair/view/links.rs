@@ -3,13 +3,13 @@
 use faultline_arenas::program::Language;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::levels::{self, Level};
+use faultline_player::base::route::Route;
+use faultline_player::widgets::context::Link;
 use yew::prelude::*;
 
-use crate::page::base::route::Route;
 use crate::page::sections::SectionCx;
-use crate::page::sections::learn::repair::TITLE;
+use crate::page::sections::learn::repair::{TITLE, level_route};
 use crate::page::sections::learn::view::list::tick;
-use crate::page::widgets::context::Link;
 
 /// The id of the levels' section on the map.
 pub(crate) const SECTION: &str = "levels";
@@ -29,7 +29,7 @@ pub(crate) fn level_row(cx: &SectionCx, level: &Level) -> Html {
     let (lang, repairs) = (cx.lang(), &cx.progress.repairs);
     html! {
         <li>
-            <Link to={Route::level(level)} class="map-row">
+            <Link to={level_route(level)} class="map-row">
                 <b>{ level.title.say(lang) }</b>
                 <small>{ if level.language == Language::Sql { "SQL" } else { "Python" } }</small>
                 { tick(lang, repairs.has_solved(level), repairs.of(level.id).is_some()) }

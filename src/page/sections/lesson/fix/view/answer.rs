@@ -3,15 +3,15 @@
 use faultline_engine::fix::Grade;
 use faultline_engine::words::{Text, fix as words};
 use faultline_lab::fix::FixVerdict;
+use faultline_player::questions::fixes::verdict::{ATTACK_AGAIN, NO_WORKER, VerdictView};
+use faultline_player::widgets::context::on_press;
+use faultline_player::widgets::icons::{Icon, icon};
 use yew::prelude::*;
 
 use super::CardContext;
-use crate::page::questions::fixes::verdict::{ATTACK_AGAIN, NO_WORKER, VerdictView};
 use crate::page::sections::lesson::fix::FixMessage;
 use crate::page::sections::lesson::fix::attempts::{Attempt, OWN};
 use crate::page::sections::lesson::fix::staging::AttackResult;
-use crate::page::widgets::context::on_press;
-use crate::page::widgets::icons::{Icon, icon};
 
 const HARDER_ROUND: Text = Text::new("With one more fault, of any kind", "再加一个故障，类型不限");
 const FAILS_ON_LESSON: Text = Text::new("Fails on the lesson’s run.", "重放本课仍然出错。");

@@ -8,6 +8,10 @@ use std::rc::Rc;
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::{Lang, Text, fix as words};
 use faultline_lessons::listings::twin::twin;
+use faultline_player::player::run::Run;
+use faultline_player::questions::fixes::diff::CodeDiff;
+use faultline_player::questions::fixes::view::TITLE;
+use faultline_player::widgets::context::{on_press, use_lang};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -15,14 +19,10 @@ use super::FixMessage;
 use super::attempts::{Attempt, Attempts, OWN, with_program};
 use crate::class::results::Tally;
 use crate::class::screen::Phase;
-use crate::page::player::run::Run;
-use crate::page::questions::fixes::diff::CodeDiff;
-use crate::page::questions::fixes::view::TITLE;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::lesson::view::question::turnout;
 use crate::page::sections::lesson::view::terms::{explained, terms_of};
-use crate::page::widgets::context::{on_press, use_lang};
 
 pub(super) const GOAL: Text = Text::new("Goal: ", "目标：");
 const CHOOSE: Text = Text::new(

@@ -6,15 +6,15 @@ use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate, rush as words};
 use faultline_kernel::Span;
 use faultline_pictures::scene::wording::PAUSED;
+use faultline_player::player::settings::form::THE_MISTAKE;
+use faultline_player::player::view::transport::PLAY;
+use faultline_player::widgets::context::{on_click, sender};
+use faultline_player::widgets::icons::{Icon, icon};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::Moment;
-use crate::page::player::settings::form::THE_MISTAKE;
-use crate::page::player::view::transport::PLAY;
 use crate::page::sections::playground::rush::RushMessage;
-use crate::page::widgets::context::{on_click, sender};
-use crate::page::widgets::icons::{Icon, icon};
 
 const STOP: Text = Text::new("Stop the clock", "停止计时");
 const AGAIN: Text = Text::new("Play again", "重播");

@@ -11,6 +11,16 @@ use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate, rush as words};
 use faultline_kernel::Span;
 use faultline_lab::experiment;
+use faultline_player::base::choices::DisplayMode;
+use faultline_player::base::message::PageMessage;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::player::cx::PageCx;
+use faultline_player::widgets::context::{Link, on_click, send, use_lang};
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::sharing::{
+    COPY, COPY_OF, Copied, LOCAL, link_for_others, links_are_local, qr,
+};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::timers::callback::Interval;
 use wasm_bindgen::JsCast;
@@ -18,17 +28,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Rush, RushMessage};
-use crate::page::base::choices::DisplayMode;
-use crate::page::base::message::PageMessage;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
-use crate::page::player::cx::PageCx;
 use crate::page::sections::lesson::view::your_turn::TO_LESSON;
-use crate::page::widgets::context::{Link, on_click, send, use_lang};
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::sharing::{
-    COPY, COPY_OF, Copied, LOCAL, link_for_others, links_are_local, qr,
-};
 
 pub(crate) const BACK: Text = Text::new("Back to Rush hour", "回到高峰时段");
 const ALL_PROTOCOLS: Text = Text::new("All protocols", "全部协议");

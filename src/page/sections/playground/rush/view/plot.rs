@@ -7,13 +7,13 @@ use faultline_engine::measure::rush::{DotKind, Fault, RushRow};
 use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Text, rush as words};
 use faultline_kernel::Span;
+use faultline_player::player::diagram::size::use_size;
+use faultline_player::widgets::context::use_lang;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::player::diagram::size::use_size;
 use crate::page::sections::playground::rush::CUSTOMER;
 use crate::page::sections::playground::rush::dot_layout::{DotLayout, UNITS};
-use crate::page::widgets::context::use_lang;
 
 const XHTML: &str = "http://www.w3.org/1999/xhtml";
 const KEYS: Text = Text::new(

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use faultline_arenas::ledger::Cents;
 use faultline_engine::measure::rush::{Counter, Counts, DotKind};
 use faultline_engine::words::{Text, rush as words};
+use faultline_player::widgets::context::{on_click, sender};
 use yew::prelude::*;
 
 use super::Moment;
 use super::plot::Plot;
 use crate::page::sections::playground::rush::RushMessage;
 use crate::page::sections::playground::rush::dot_layout::{CLASSES, class, legend};
-use crate::page::widgets::context::{on_click, sender};
 
 const NOT_SAFE: Text =
     Text::new("None among these: that does not prove it safe.", "这批用户没出事，不等于安全。");

@@ -1,12 +1,12 @@
 //! A text that is typed in place.
 
 use faultline_lessons::editing::{Edit, Field};
+use faultline_player::widgets::context::send;
 use gloo::utils::document;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::page::sections::teach::editor::EditorMessage;
-use crate::page::widgets::context::send;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct TextFieldProps {

@@ -5,16 +5,16 @@ use std::rc::Rc;
 use faultline_engine::words::Text;
 use faultline_engine::words::why::WHY;
 use faultline_lessons::editing::{Edit, EditedLesson, Field};
+use faultline_player::questions::fixes::view::TITLE as FIX_IT;
+use faultline_player::widgets::context::{on_click, use_lang};
+use faultline_player::widgets::focus::bring_into_sight;
+use faultline_player::widgets::prose::prose;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::page::questions::fixes::view::TITLE as FIX_IT;
 use crate::page::sections::lesson::speaker::ANSWER;
 use crate::page::sections::teach::editor::{EditorMessage, SlideId};
 use crate::page::sections::teach::view::deck::{LessonSlide, SlideKind, SlideView};
-use crate::page::widgets::context::{on_click, use_lang};
-use crate::page::widgets::focus::bring_into_sight;
-use crate::page::widgets::prose::prose;
 
 const SLIDES: Text = Text::new("Slides", "幻灯片");
 pub(super) const QUESTION: Text = Text::new("Question", "提问");

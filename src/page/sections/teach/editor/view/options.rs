@@ -7,14 +7,14 @@ use faultline_engine::words::text::fill;
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Text, stage};
 use faultline_lessons::editing::{Edit, Field};
+use faultline_player::widgets::context::sender;
+use faultline_player::widgets::icons::chevron;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::OpenPart;
 use super::field::TextField;
 use crate::page::sections::teach::editor::EditorMessage;
-use crate::page::widgets::context::sender;
-use crate::page::widgets::icons::chevron;
 
 const SHOWS: Text = Text::new("Shows", "画面");
 const CODE: Text = Text::new("Code", "代码");

@@ -1,17 +1,17 @@
 //! The lesson's script in place of the open slide. The slides follow it while it has no mistake.
 
 use faultline_engine::words::Text;
+use faultline_player::base::section::Editor;
+use faultline_player::widgets::context::{sender, use_lang};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::page::base::section::Editor;
 use crate::page::sections::code::view::area::CodeArea;
 use crate::page::sections::code::view::frame::mistake;
 use crate::page::sections::code::view::outline::Outline;
 use crate::page::sections::code::view::snippets::Snippets;
 use crate::page::sections::teach::course::lesson_troubles;
 use crate::page::sections::teach::editor::EditorMessage;
-use crate::page::widgets::context::{sender, use_lang};
 
 const SCRIPT: Text = Text::new("The lesson’s script", "这一课的脚本");
 

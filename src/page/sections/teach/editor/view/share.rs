@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use faultline_engine::words::Text;
 use faultline_lessons::editing::EditedLesson;
+use faultline_player::player::run::Run;
+use faultline_player::questions::share::{WHOLE, picture_sharing, use_link};
+use faultline_player::widgets::context::use_lang;
 use yew::prelude::*;
 
-use crate::page::player::run::Run;
-use crate::page::questions::share::{WHOLE, picture_sharing, use_link};
 use crate::page::sections::teach::editor::SlideEditor;
-use crate::page::widgets::context::use_lang;
 
 const AS_IT_IS: Text = Text::new(
     "The link contains the lesson as it is now, with your notes. Later edits need a new link. Nothing is sent to a server.",

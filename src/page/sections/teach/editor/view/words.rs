@@ -5,13 +5,13 @@ use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
 use faultline_lessons::editing::{Edit, FEWEST_CHOICES, Field, MOST_CHOICES};
 use faultline_pictures::slide_fit::SlideWords;
+use faultline_player::widgets::icons::{Icon, icon};
+use faultline_player::widgets::named::coloured;
 use yew::prelude::*;
 
 use super::OpenPart;
 use super::field::TextField;
 use super::list::QUESTION;
-use crate::page::widgets::icons::{Icon, icon};
-use crate::page::widgets::named::coloured;
 
 const SENTENCE: Text = Text::new("The slide’s sentence", "这一页的一句话");
 const TEXT: Text = Text::new("Text, a paragraph a line", "正文，每行一段");

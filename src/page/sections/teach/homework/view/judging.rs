@@ -6,13 +6,13 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_lab::message::FromWorker;
+use faultline_player::widgets::context::send;
+use faultline_player::widgets::worker::{WorkerConnection, post};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::page::sections::teach::homework::HomeworkMessage;
 use crate::page::sections::teach::homework::programs::Submission;
-use crate::page::widgets::context::send;
-use crate::page::widgets::worker::{WorkerConnection, post};
 
 /// The time that one program may take. The search's own limits normally end it much sooner.
 const PATIENCE_MS: u32 = 60_000;

@@ -4,21 +4,21 @@ use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::exercise::Exercise;
 use faultline_lessons::levels;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
+use faultline_player::widgets::context::{Link, sender, use_lang, way_back};
+use faultline_player::widgets::download::download;
+use faultline_player::widgets::prose::prose;
+use faultline_player::widgets::sharing::Copied;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::TITLE;
-use crate::page::base::route::Route;
-use crate::page::base::section::Section;
 use crate::page::sections::SectionCx;
 use crate::page::sections::crumb::ALL_LESSONS;
 use crate::page::sections::lesson::RunScreen;
 use crate::page::sections::teach::homework::task::HomeworkTask;
 use crate::page::sections::teach::homework::{Homework, HomeworkMessage, LONGEST_NAME, TaskStatus};
-use crate::page::widgets::context::{Link, sender, use_lang, way_back};
-use crate::page::widgets::download::download;
-use crate::page::widgets::prose::prose;
-use crate::page::widgets::sharing::Copied;
 
 pub(crate) const BACK: Text = Text::new("Back to the homework", "回到作业");
 const COUNTS: Text = Text::new("That counts. Back to the homework", "已计入。回到作业");

@@ -5,23 +5,24 @@ use faultline_engine::words::{Lang, Text};
 use faultline_lessons::chapters::{CHAPTERS, Chapter};
 use faultline_lessons::exercise::{Exercise, ExerciseKind};
 use faultline_lessons::levels::{self, Level};
+use faultline_player::widgets::busy;
+use faultline_player::widgets::context::{send, sender, use_lang};
+use faultline_player::widgets::download::download;
+use faultline_player::widgets::files::{MOST_WORK_MB, read_all, take_chosen};
+use faultline_player::widgets::prose::prose;
+use faultline_player::widgets::sharing::{
+    COPY_OF, Copied, LOCAL, link_for_others, links_are_local,
+};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::judging::use_program_judge;
-use crate::page::base::route::Route;
 use crate::page::sections::learn::repair;
-use crate::page::sections::teach::homework::HomeworkMessage;
 use crate::page::sections::teach::homework::marking::{
     Marking, NAME, SOLVED, TaskResult, given, solved,
 };
 use crate::page::sections::teach::homework::task::HomeworkTask;
-use crate::page::widgets::busy;
-use crate::page::widgets::context::{send, sender, use_lang};
-use crate::page::widgets::download::download;
-use crate::page::widgets::files::{MOST_WORK_MB, read_all, take_chosen};
-use crate::page::widgets::prose::prose;
-use crate::page::widgets::sharing::{COPY_OF, Copied, LOCAL, link_for_others, links_are_local};
+use crate::page::sections::teach::homework::{HomeworkMessage, route_to_tasks};
 
 const SET: Text = Text::new("Set it", "布置");
 const PICK: Text = Text::new(
@@ -77,7 +78,7 @@ pub(crate) fn Trainer(TrainerProps { marking }: &TrainerProps) -> Html {
             send(HomeworkMessage::Collect(String::new(), text));
         }
     });
-    let link = link_for_others(&Route::homework(&marking.tasks).to_string());
+    let link = link_for_others(&route_to_tasks(&marking.tasks).to_string());
     html! {
         <div class="marking">
             <div class="hub-card">

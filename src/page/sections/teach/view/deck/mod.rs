@@ -18,9 +18,9 @@ use faultline_engine::script::Halt;
 use faultline_engine::words::{Lang, Text, fix};
 use faultline_lessons::{Asked, Interlude, Lesson, LessonState, Revealed};
 use faultline_pictures::scene::labels::Rect;
+use faultline_player::player::diagram::shapes::rectangle;
 use yew::prelude::*;
 
-use crate::page::player::diagram::shapes::rectangle;
 use crate::page::sections::lesson::speaker::{ANSWER, REASON};
 use picture::{PictureView, SlidePicture};
 use words::{Align, NodeColours, Paragraph};

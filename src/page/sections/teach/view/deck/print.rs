@@ -6,14 +6,14 @@ use std::sync::Arc;
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::plan::{Plan, Slide};
 use faultline_lessons::{Lesson, LessonState, find};
+use faultline_player::player::listing::printed_code::{exercise_code, printed_fixes, row};
+use faultline_player::questions::share::export::deck::{Deck, DeckPage};
+use faultline_player::widgets::prose::prose;
 use yew::prelude::*;
 
 use super::{LessonSlide, SlideKind, SlideView, slides_of};
-use crate::page::player::listing::printed_code::{exercise_code, printed_fixes, row};
-use crate::page::questions::share::export::deck::{Deck, DeckPage};
 use crate::page::sections::lesson::speaker::{HINTS, SOLUTION};
 use crate::page::sections::teach::view::slide::course_content;
-use crate::page::widgets::prose::prose;
 
 /// Prepares a course for printing, with its `agenda` first. Each lesson is played when its turn comes.
 pub(crate) fn course(lang: Lang, title: &str, agenda: Html, plan: Plan, has_notes: bool) -> Deck {

@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use faultline_engine::words::{Lang, Text};
 use faultline_lessons::Lesson;
+use faultline_player::questions::share::export::picture::Format;
+use faultline_player::questions::share::export::{Export, use_exports};
+use faultline_player::widgets::context::use_lang;
+use faultline_player::widgets::modal::Modal;
 use yew::prelude::*;
 
 use super::print::{self, titled_slides};
 use super::{SlideKind, SlideView};
-use crate::page::questions::share::export::picture::Format;
-use crate::page::questions::share::export::{Export, use_exports};
-use crate::page::widgets::context::use_lang;
-use crate::page::widgets::modal::Modal;
 
 const TITLE: Text = Text::new("Save the slides", "保存幻灯片");
 const GLOSS: Text = Text::new(

@@ -11,16 +11,16 @@ use faultline_lab::sheet::{Bar, Block, Tone};
 use faultline_lab::{Ask, Command, Shown};
 use faultline_pictures::scene::Viewpoint;
 use faultline_pictures::scene::labels::Rect;
+use faultline_player::player::diagram::shapes::rectangle;
+use faultline_player::player::run::Run;
+use faultline_player::player::scripts;
+use faultline_player::player::see_as::cards::{figure, replayed};
+use faultline_player::player::see_as::view::ALIKE;
+use faultline_player::widgets::worker::post;
 use yew::prelude::*;
 
 use super::picture::{RunInArea, inset, sheet, stage, within};
 use super::words::{Align, NodeColours, Paragraph, column};
-use crate::page::player::diagram::shapes::rectangle;
-use crate::page::player::run::Run;
-use crate::page::player::scripts;
-use crate::page::player::see_as::cards::{figure, replayed};
-use crate::page::player::see_as::view::ALIKE;
-use crate::page::widgets::worker::post;
 
 /// The factor by which the figure of a run that looks alike is enlarged.
 const ENLARGED: f64 = 1.15;

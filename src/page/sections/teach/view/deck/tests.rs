@@ -1,8 +1,8 @@
 use faultline_lessons::{find, text, with_recipes};
+use faultline_player::widgets::written;
 
 use super::save::file_stem;
 use super::*;
-use crate::page::widgets::written;
 
 const TALK: &str = "title Why we charged twice
 run lock/redis

@@ -5,10 +5,9 @@ use faultline_engine::words::Lang;
 use faultline_pictures::scene::labels::{Face, Rect, TEXT, width};
 use faultline_pictures::scene::palette;
 use faultline_pictures::typeset::wrapped;
+use faultline_player::player::diagram::shapes::{px, rectangle};
+use faultline_player::widgets::names::{Part, in_all_languages, parts};
 use yew::prelude::*;
-
-use crate::page::player::diagram::shapes::{px, rectangle};
-use crate::page::widgets::names::{Part, in_all_languages, parts};
 
 /// The height of a line, and the gap between paragraphs, as shares of the font size.
 const LINE: f64 = 1.3;
