@@ -1,6 +1,6 @@
 //! The laboratory's web worker: passes messages to the runner and back, and lets it work in between.
 
-use faultline_protocols as _;
+inventory::submit!(faultline_protocols::BUILT_IN);
 
 fn main() {
     if cfg!(target_arch = "wasm32") {

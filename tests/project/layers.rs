@@ -246,7 +246,8 @@ fn the_diagram_of_the_architecture_shows_every_crate_and_only_real_dependencies(
         let folder = if *user == "app" { path("") } else { path("crates").join(user) };
         let manifest = read(&folder.join("Cargo.toml"));
         for used in used.split(" & ") {
-            assert!(manifest.contains(&format!("faultline-{used}.workspace")), "{user} --> {used}");
+            let lines = [".workspace", " = { workspace"].map(|it| format!("faultline-{used}{it}"));
+            assert!(lines.iter().any(|line| manifest.contains(line)), "{user} --> {used}");
         }
     }
     for entry in fs::read_dir(path("crates")).expect("a readable folder").flatten() {

@@ -22,4 +22,5 @@ mod teaching;
 mod timeline;
 mod why;
 
+inventory::submit!(faultline_protocols::BUILT_IN);
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

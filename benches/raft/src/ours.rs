@@ -1,7 +1,7 @@
 //! What a server of ours did with a message.
 
-use faultline_kernel::{Fate, NodeId, Outcome};
 use faultline_arenas::actor::{System, World};
+use faultline_kernel::{Fate, NodeId, Outcome};
 use faultline_protocols::agree::raft::log::{Command, Entry, Persistent};
 use faultline_protocols::agree::raft::server::Volatile;
 use faultline_protocols::agree::raft::wire::{AppendEntries, Rpc};

@@ -1,8 +1,8 @@
 //! Random runs of `agree/raft`.
 
+use faultline_arenas::actor::{System, World};
 use faultline_engine::catalog::{self, Setup};
 use faultline_kernel::{Action, NodeId, Outcome, Rng, Seed, Span, Step};
-use faultline_arenas::actor::{System, World};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 

@@ -25,7 +25,11 @@ static PROTOCOLS: [Protocols; 7] = [
     checkout::PROTOCOLS,
 ];
 
-inventory::submit!(BuiltIn { protocols: &PROTOCOLS, recipes: wallet::FILES });
+/// A program for the browser submits this list itself, as its linker leaves out a library's submissions.
+pub const BUILT_IN: BuiltIn = BuiltIn { protocols: &PROTOCOLS, recipes: wallet::FILES };
+
+#[cfg(not(target_arch = "wasm32"))]
+inventory::submit!(BUILT_IN);
 
 /// Declares the list of an arena's protocols.
 ///
