@@ -35,7 +35,7 @@ function withholdTheRest() {
 
 /**
  * Runs in the page before its scripts. wasm-bindgen drops a closure when the garbage collector reports it, which has no promised
- * time. Here `finalizeAll` drops them all, so that every build finds the same functions.
+ * time. Here the reports wait for `finalize`, so that every build finds the same functions.
  */
 function deferFinalizers() {
   const pending = new Map();
@@ -45,13 +45,13 @@ function deferFinalizers() {
       this.#finalize = finalize;
     }
     register(target, held, token = target) {
-      pending.set(token, () => this.#finalize(held));
+      pending.set(token, [new WeakRef(target), this.#finalize, held]);
     }
     unregister(token) {
       return pending.delete(token);
     }
   };
-  globalThis.finalizeAll = () => pending.forEach((finalize) => finalize());
+  globalThis.finalize = () => pending.forEach(([target, finalize, held], token) => target.deref() ?? (pending.delete(token), finalize(held)));
 }
 
 /** Runs in the page. Goes to every step, and handles each kind of control in every way, except to begin the lesson. */
@@ -144,7 +144,12 @@ async function visit({ path = "", prepare = () => {}, ...options }, use) {
   await page.goto(ADDRESS + path);
   await Promise.race([use(page), crash]);
   await page.clock.runFor(10_000);
-  const profile = await page.evaluate(() => (globalThis.finalizeAll(), globalThis.readProfile()));
+  // A dropped closure can release others.
+  for (let round = 0; round < 3; round++) {
+    await page.requestGC();
+    await page.evaluate(() => globalThis.finalize());
+  }
+  const profile = await page.evaluate(() => globalThis.readProfile());
   await context.close();
   return profile;
 }
