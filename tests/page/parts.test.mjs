@@ -116,17 +116,20 @@ for (const engine of ["Chromium", "Firefox", "WebKit"]) {
     });
 
     await t.test("a function that is called too early needs no network if the second part is compiled", async (t) => {
-      const host = await withSecondPart(t, "late");
+      const host = await withSecondPart(t, "failing");
       await browser.open(host.url);
+      await browser.click(".bar button", "Share");
+      await browser.sees(".toast", FAILED);
+      host.mend();
       await browser.run(() => {
         WebAssembly.instantiate = () => new Promise(() => (window.isCompiled = true));
         window.faultlineSecondPart();
       });
-      host.mend();
       await browser.until(() => window.isCompiled);
+      const { asked } = host;
       await callTooEarly(browser);
       await browser.sees("main.home");
-      assert.equal(host.asked, 1);
+      assert.equal(host.asked, asked);
     });
 
     await t.test("whoever declines to wait for such a function finds their run after a reload", async (t) => {
