@@ -35,7 +35,7 @@ function withholdTheRest() {
 
 /**
  * Runs in the page before its scripts. wasm-bindgen drops a closure when the garbage collector reports it, which has no promised
- * time. Here the reports wait for `finalize`, so that every build finds the same functions.
+ * time. Here the reports wait for `finalize`, so that the profile does not depend on that time.
  */
 function deferFinalizers() {
   const pending = new Map();

@@ -2,7 +2,7 @@
 //!
 //! Their crate submits the list when a program starts. So the engine does not depend on that crate: the two compile side
 //! by side, and an edit of a protocol spares all that is built on the engine. A program or a test that wants the list
-//! links the crate, with `use faultline_protocols as _`.
+//! links the crate, with `use faultline_protocols as _`. In a browser, the program must submit that crate's `BUILT_IN` itself.
 
 use crate::descriptor::Descriptor;
 use crate::wallet::source::File;

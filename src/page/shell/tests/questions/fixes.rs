@@ -12,7 +12,7 @@ use faultline_player::questions::why::{OpenWhy, WhyMessage, asked_why};
 
 use crate::page::shell::state::State;
 
-/// What tests read of a list of fixes.
+/// The facts of a list of fixes that tests compare.
 pub(crate) trait ListedFacts {
     /// Lists the setup that each fix leads to.
     fn setups(&self) -> impl Iterator<Item = Setup>;
