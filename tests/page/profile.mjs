@@ -163,6 +163,11 @@ const begin = async (page) => {
   });
   await page.clock.runFor(15_000);
 };
+/** Waits until the page has started, and Yew has nothing left to draw. */
+const settled = async (page) => {
+  await started(page);
+  for (let turn = 0; turn < 50; turn++) await page.evaluate(() => new Promise((done) => setTimeout(done)));
+};
 const refused = (page) => page.locator("#start-trouble").waitFor();
 
 /** Lets time pass, and the stage draw a frame of it. */
@@ -227,7 +232,10 @@ async function warmUp() {
 const denyStorage = () => {
   for (const name of ["localStorage", "sessionStorage"]) Object.defineProperty(window, name, { get: () => { throw new Error("denied"); } });
 };
-/** Has time leap at every fifth look at the clock. Yew's scheduler then yields, as it does on a slow machine. */
+/**
+ * Has time leap at every fifth look at the clock. Yew's scheduler then yields, as it does on a slow machine. It goes on by a real timer,
+ * which would race with whatever a visit does meanwhile. So only a visit that does nothing is slowed down.
+ */
 const slowDown = () => {
   const { now } = Date;
   let looks = 0;
@@ -239,10 +247,11 @@ const browser = await chromium.launch({ executablePath: chromiumPath, args: chro
 try {
   const profiles = await Promise.all([
     visit({ viewport: { width: 1440, height: 900 }, locale: "en-US" }, firstVisit),
-    visit({ ...phone, locale: "zh-CN", colorScheme: "dark", reducedMotion: "reduce", prepare: slowDown }, firstVisit),
+    visit({ ...phone, locale: "zh-CN", colorScheme: "dark", reducedMotion: "reduce" }, firstVisit),
     warmUp(),
   ]);
-  profiles.push(await visit({ prepare: `(${denyStorage})(); (${slowDown})()` }, begin)); // with a notice
+  profiles.push(await visit({ prepare: denyStorage }, begin)); // with a notice
+  profiles.push(await visit({ prepare: slowDown, reducedMotion: "reduce" }, settled));
   profiles.push(await visit({ path: "?embed" }, refused));
   profiles.push(await visit({ prepare: () => localStorage.setItem("faultline", "{}") }, refused));
   // Two words identify the module. Each of the others tells when a function was first called, or is 0.
