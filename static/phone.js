@@ -129,6 +129,7 @@ addEventListener("handed", () => seen.drill?.open && draw());
 follow(
   (shown) => {
     if (mine.isOwn && shown.start !== seen.start) mine.isIn = false; // a restart may have lost the last change
+    if (seen?.title[lang] && shown.title[lang] && shown.round !== seen.round) mine = {}; // a vote belongs to its class
     seen = shown;
     if (seen.title[lang] && !hasChosen()) mine = {}; // the server keeps it, and a later class must not get it
     hear(seen.drill);

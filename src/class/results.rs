@@ -68,6 +68,9 @@ pub(crate) struct Tally {
     pub(crate) asks: Bilingual,
     #[serde(rename = "choices")]
     pub(crate) choices: Vec<Bilingual>,
+    /// The choices' names in the script. Rows of exercises and of earlier releases have none.
+    #[serde(rename = "names", default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) names: Vec<String>,
     /// The indices of the right choices; empty in a poll.
     #[serde(rename = "truth")]
     pub(crate) truth: Vec<usize>,
@@ -119,6 +122,20 @@ impl Tally {
         self.cohort == other.cohort
             && self.question == other.question
             && self.asking == other.asking
+    }
+
+    /// Tells whether both have the same choices in the same order, if perhaps in other words.
+    pub(crate) fn has_choices_of(&self, other: &Tally) -> bool {
+        // A choice without a name goes by its place, so its words tell whether it has moved.
+        let mut pairs = self.choices.iter().zip(&other.choices);
+        // In a row without names, another choice cannot be told from a reworded one.
+        self.choices.len() == other.choices.len()
+            && if self.names.is_empty() {
+                self.choices == other.choices
+            } else {
+                self.names == other.names
+            }
+            && pairs.all(|(own, theirs)| own == theirs || !other.choices.contains(own))
     }
 
     /// Returns a text that is equal for tallies that [count the same](Self::counts_the_same).

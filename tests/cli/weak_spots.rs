@@ -197,9 +197,11 @@ fn the_picture_has_the_window_and_the_fixes_in_plain_colours() {
     assert!(svg.contains("stroke=\"#c43e0c\"") && !svg.contains("var("));
 }
 
+const REFUSED_SAGA: &str = "commit/saga --set order=credit-first --set funds=50";
+
 #[test]
 fn harm_without_any_fault_is_the_headline_and_the_fixes_are_judged_by_it() {
-    let output = run(&arguments("commit/saga --set bob=spends --fault crash"));
+    let output = run(&arguments(&format!("{REFUSED_SAGA} --set bob=spends --fault crash")));
     let text = stdout(&output);
     assert_eq!(output.status.code(), Some(1));
     assert_eq!(text.lines().nth(1), Some("Without any fault: Account overdrawn."));
@@ -212,8 +214,8 @@ fn harm_without_any_fault_is_the_headline_and_the_fixes_are_judged_by_it() {
 
 #[test]
 fn a_fix_is_tried_on_a_payment_that_goes_through() {
-    // Alice has too little in the Playground's run, so the debit comes first and no crash can split anything.
-    let rows = fixes("commit/saga --set saga-log=in-memory --fault crash");
+    // Alice has too little, so once the debit comes first, no crash can split anything in this run.
+    let rows = fixes(&format!("{REFUSED_SAGA} --set saga-log=in-memory --fault crash"));
     assert!(
         rows[1].contains("Swap the two steps")
             && rows[1].contains("The search breaks it with a crash of the orchestrator"),

@@ -18,7 +18,7 @@ async fn typed_logs_decide_who_is_elected_and_each_vote_says_why() {
     page.has(on_stage("replica-a*crashed*"));
     page.press(button("replica-c").inside(part(".election"))).await;
     page.says("replica-b refuses replica-c, whose last term is earlier (1 < 2).");
-    page.says("With its own, replica-c has 1 of 3 votes, and needs 2.");
+    page.says("1 of 3 replicas have voted for replica-c, itself included. It leads once 2 votes have reached it.");
     page.press(button("replica-b").inside(part(".election"))).await;
     page.says("replica-c votes for replica-b, whose last term is later (2 > 1).");
     page.has(on_stage("replica-b*leader*"));

@@ -25,7 +25,7 @@ pub enum Topic {
     Fix,
     /// The fixes of a mistake, which Why? lists.
     Fixes,
-    /// The attack on a first draft whose mistakes are all fixed.
+    /// The verdict on a fix that a first draft has taken, or the attack on a draft whose mistakes are all fixed.
     Draft,
     Repair,
     Tracks,

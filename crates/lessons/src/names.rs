@@ -61,14 +61,14 @@ impl LessonState {
         Some(self.vote_id(&self.names.get(page.checked_sub(1)?)?.question))
     }
 
-    /// Returns the id of a class's vote: `name`, prefixed with the lesson's id. A script that is not kept has only its title.
+    /// Returns the id of a class's vote: `name`, prefixed with the lesson's lasting id. A script that is not kept has only its title.
     pub fn vote_id(&self, name: &str) -> String {
-        let lesson = self.lesson();
-        format!("{}/{name}", if lesson.id.is_empty() { lesson.title(Lang::En) } else { lesson.id })
+        let (id, title) = (self.lesson().lasting_id(), self.lesson().title(Lang::En));
+        format!("{}/{name}", if id.is_empty() { title } else { id })
     }
 
     /// Names the choices of a page's question, in the order in which they are offered.
-    pub(super) fn choice_names(&self, page: usize) -> Vec<String> {
+    pub fn choice_names(&self, page: usize) -> Vec<String> {
         let Some(answer) = &self.pages[page].answer else {
             return self.mixed(page, self.names[page].choices.clone());
         };

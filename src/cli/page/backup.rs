@@ -73,7 +73,7 @@ pub(super) async fn take_back(
         }
     };
     if id != class.id {
-        if !class.is_vacant() || room.has_ended || !is_recent(made) {
+        if !class.is_vacant() || room.has_ended() || !is_recent(made) {
             return StatusCode::CONFLICT;
         }
         class.set_held(true);

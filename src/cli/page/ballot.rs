@@ -65,6 +65,11 @@ impl Ballot {
         }
     }
 
+    /// Returns the id that all askings of the question share.
+    pub(super) fn question(&self) -> Option<&str> {
+        Some(self.tally.as_ref()?.question.as_str()).filter(|id| !id.is_empty())
+    }
+
     pub(super) fn has_votes_of(&self, other: &Ballot) -> bool {
         self.choices == other.choices
     }

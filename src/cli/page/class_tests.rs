@@ -5,9 +5,13 @@ use std::time::Duration;
 
 use faultline_engine::words::Lang;
 use faultline_lab::json;
+use faultline_lessons::editing::{Edit, Field};
 use faultline_lessons::plan::{Plan, TWO_HOURS};
 use faultline_player::base::choices::DisplayMode;
 use faultline_player::base::message::{AnyMessage, PageMessage};
+use faultline_player::base::notice::Notice;
+use faultline_player::base::route::Route;
+use faultline_player::base::section::Section;
 use faultline_player::widgets::written;
 use faultline_tiers::by_tier;
 use rand::{RngExt, SeedableRng};
@@ -25,12 +29,15 @@ use crate::page::saved::{restore, save};
 use crate::page::sections::lesson::LessonMessage;
 use crate::page::sections::lesson::classroom::ClassMessage;
 use crate::page::sections::teach::TeachMessage;
+use crate::page::sections::teach::course::agenda;
 use crate::page::sections::teach::editor::EditorMessage;
 use crate::page::shell::state::State;
 
 const ON: LessonMessage = LessonMessage::Clicker { onward: true };
 const BACK: LessonMessage = LessonMessage::Clicker { onward: false };
 const QUESTION: &str = "double-spend/what-stops-it";
+const TALK: &str = "title Our talk\nrun lock/none\nat 0s submit order 42\nplay 2 steps\nsay One.\nplay 1 step\nsay Two.\n\
+    ask Who was paged?\nright Nobdy\nchoice Payments\nplay 1 step\nsay Three.\n";
 
 /// A browser that has opened the trainer's link.
 struct Browser {
@@ -100,6 +107,59 @@ impl Classroom {
         let plan = Plan { lessons: TWO_HOURS.plan().lessons, ..Plan::default() };
         self.send(0, TeachMessage::Present(plan));
         self.exchange_all();
+    }
+
+    /// Presents an own lesson, and then the first one of "Two hours".
+    fn presenting_a_talk() -> Classroom {
+        let mut class = Classroom::presenting();
+        class.act(0, TeachMessage::Write(TALK.into()));
+        let talk = class.browsers[0].page.cx.progress.own_lessons()[0];
+        class.act(
+            0,
+            TeachMessage::Present(Plan { lessons: vec![talk, "double-spend"], ..Plan::default() }),
+        );
+        class
+    }
+
+    /// Leaves the presentation for Teach's home, does something there, and continues.
+    fn in_a_break(&mut self, at: usize, does: impl FnOnce(&mut Classroom)) {
+        self.exchange_all();
+        self.act(at, PageMessage::Go(Route::Home(Section::Teach)));
+        does(self);
+        self.act(at, TeachMessage::Resume);
+    }
+
+    fn delete_and_undo(&mut self, at: usize) {
+        self.in_a_break(at, |class| {
+            let has_rows = !class.browsers[at].page.cx.progress.results().is_empty();
+            if has_rows {
+                class.act(at, TeachMessage::ForgetResults);
+                let Some(Notice::Deleted(_, time)) = class.browsers[at].page.cx.notice() else {
+                    panic!("no Undo")
+                };
+                class.act(at, PageMessage::Undelete(time));
+            }
+        });
+    }
+
+    fn edit_talk(&mut self, at: usize, part: usize, edit: Edit) {
+        self.in_a_break(at, |class| {
+            let talk = class.browsers[at].page.cx.progress.own_lessons()[0];
+            class.act(at, TeachMessage::Edit(talk));
+            class.act(at, EditorMessage::Edit(part, edit));
+            class.act(at, PageMessage::Go(Route::Home(Section::Teach)));
+        });
+    }
+
+    /// Goes to the course's closing slide and back, and then restarts the server.
+    fn look_at_the_end(&mut self, at: usize) {
+        self.exchange_all();
+        let last = agenda(self.browsers[at].page.cx.course(), Lang::En).pop().unwrap().item;
+        self.act(at, ClassMessage::Jump(last));
+        assert!(self.room.has_ended());
+        self.act(at, ClassMessage::Jump((0, SlidePosition::Lesson)));
+        assert!(!self.room.has_ended(), "a restart would begin another class");
+        self.restart();
     }
 
     fn open_browser(&mut self, session: Option<&str>) {
@@ -344,6 +404,88 @@ fn a_released_class_goes_on_with_its_results_and_its_answered_questions_stay_clo
     assert_eq!(csv(results, &cohorts(results), Lang::En), file);
 }
 
+#[test]
+fn deleting_the_results_and_undoing_that_goes_on_with_the_same_class() {
+    let mut class = Classroom::presenting();
+    class.press_until(ON, is_open(QUESTION));
+    assert!(class.tap("a", 0) && class.tap("b", 1));
+    class.exchange_all();
+    let (results, on_phone) = (class.browsers[0].results(), class.phone("a"));
+    class.delete_and_undo(0);
+    class.assert_shows(0, "Votes: 2.");
+    assert_eq!(
+        (class.browsers[0].results(), &class.phone("a")["round"]),
+        (results, &on_phone["round"])
+    );
+}
+
+#[test]
+fn a_question_keeps_its_votes_through_a_typo_and_a_new_slide_but_not_through_a_new_choice() {
+    let mut class = Classroom::presenting_a_talk();
+    let is_asked = |seen: &Value| seen["phase"] == "open";
+    class.press_until(ON, is_asked);
+    assert!(class.tap("a", 0) && class.tap("b", 1));
+    let edits = [
+        (0, Edit::Type(Field::Sentence, "First.".into()), "Votes: 2."),
+        (1, Edit::Type(Field::Choice(0), "Nobody".into()), "Votes: 2."),
+        (0, Edit::AddSlide, "Votes: 2."),
+        (2, Edit::AddChoice, "Votes: 0."),
+    ];
+    for (part, edit, votes) in edits {
+        class.edit_talk(0, part, edit);
+        class.press_until(ON, is_asked);
+        class.assert_shows(0, votes);
+        assert_eq!(class.browsers[0].results().len(), 1);
+    }
+}
+
+#[test]
+fn a_score_belongs_to_its_class_and_has_each_question_once() {
+    let mut class = Classroom::presenting();
+    for choice in [0, 1] {
+        class.press_until(ON, |seen| {
+            seen["phase"] == "open" && seen["question"].as_str().unwrap().starts_with(QUESTION)
+        });
+        assert!(class.tap("a", choice));
+        class.press_until(ON, |seen| seen["phase"] == "answered");
+        assert_eq!(class.phone("a")["score"][1], 1);
+        class.press_until(BACK, |seen| seen["phase"] == "counted");
+        class.act(0, BACK);
+        class.act(0, ClassMessage::AskAgain);
+    }
+    class.present();
+    assert_eq!(class.phone("a")["score"], json!([0, 0]));
+}
+
+#[test]
+fn continue_in_a_browser_that_had_left_goes_to_the_class() {
+    let mut class = Classroom::presenting();
+    class.open_browser(None);
+    class.in_a_break(1, |class| class.press_until(ON, is_open(QUESTION)));
+    assert!(is_open(QUESTION)(&class.phone("a")));
+    assert_eq!(class.browsers[0].slide(), class.browsers[1].slide());
+}
+
+#[test]
+fn the_class_of_release_0_3_goes_on_at_its_open_vote() {
+    let released =
+        |file| std::fs::read_to_string(format!("tests/data/released/693f8a5/{file}")).unwrap();
+    let Saved { id, room, .. }: Saved =
+        json::read(&released("class-127.0.0.1-18302.json")).unwrap();
+    let mut class = Classroom { server: id, room, browsers: Vec::new(), now: Duration::ZERO };
+    class.restart();
+    class.open_browser(Some(&released("trainer.session")));
+    for (device, score) in
+        [("aaaaaaaaaaaaaaaaaaaaaaa1", [2, 2]), ("bbbbbbbbbbbbbbbbbbbbbbb2", [1, 2])]
+    {
+        let seen = class.phone(device);
+        assert!(is_open("double-spend/#fix")(&seen) && seen["mine"].is_number(), "{seen}");
+        assert_eq!(seen["score"], json!(score));
+    }
+    let results = class.browsers[0].page.cx.progress.results();
+    assert_eq!(csv(results, &cohorts(results), Lang::En), released("faultline-results.csv"));
+}
+
 /// The class's votes, by the id that its phones saw.
 #[derive(Default)]
 struct Expected {
@@ -387,18 +529,20 @@ impl Expected {
 }
 
 #[test]
-fn no_count_is_lost_to_slides_sleeping_phones_restarts_or_a_second_trainer() {
+fn no_count_is_lost_to_slides_sleeping_phones_restarts_edits_undo_or_a_second_trainer() {
     for seed in 0..by_tier(2, 12) {
         let mut rng = Pcg32::seed_from_u64(seed);
-        let mut class = Classroom::presenting();
+        let has_talk = seed % 2 == 1;
+        let mut class =
+            if has_talk { Classroom::presenting_a_talk() } else { Classroom::presenting() };
         let mut expected = Expected::default();
-        class.press_until(ON, is_open(QUESTION));
+        class.press_until(ON, |seen| seen["phase"] == "open");
         for _ in 0..by_tier(150, 400) {
             let at = rng.random_range(0..class.browsers.len());
             let device = format!("phone {}", rng.random_range(0..4));
             let (choice, seen) = (rng.random_range(0..2), class.phone(&device));
             let question = seen["question"].as_str().unwrap().to_owned();
-            match rng.random_range(0..42) {
+            match rng.random_range(0..46) {
                 0..=10 => class.send(at, ON),
                 11..=15 => class.send(at, BACK),
                 16..=21 => class.exchange(at),
@@ -432,6 +576,12 @@ fn no_count_is_lost_to_slides_sleeping_phones_restarts_or_a_second_trainer() {
                     let slide = SlidePosition::past(choice);
                     let item = (rng.random_range(0..2), slide);
                     class.send(at, ClassMessage::Jump(item));
+                }
+                39 => class.delete_and_undo(at),
+                40 => class.look_at_the_end(at),
+                41 | 42 if has_talk => {
+                    let words = Edit::Type(Field::Sentence, format!("One, at {:?}.", class.now));
+                    class.edit_talk(at, 0, if choice == 0 { words } else { Edit::AddSlide });
                 }
                 _ => expected.check(&mut class, seed),
             }

@@ -234,6 +234,10 @@ impl State {
                 twin.into_iter()
                     .for_each(|twin| self.cx.queue(CodeMessage::EditProgram(twin.into(), None)));
             }
+            PageMessage::Undelete(at) if self.shows_player() && self.run().deletion == Some(at) => {
+                let (player, cx) = self.player_mut();
+                player.undo(cx);
+            }
             PageMessage::Undelete(at) => self.cx.undelete(at),
             PageMessage::OpenProgress(text) => {
                 let texts = self.texts();
@@ -265,6 +269,7 @@ impl State {
                 let now = self.cx.now();
                 self.cx.progress.note_fix(entry, &event, now);
             }
+            Effect::RestoreDraft(entry, at) => self.cx.restore_draft(entry, at),
         }
     }
 

@@ -4,6 +4,7 @@ mod files;
 mod of_10e07bc;
 mod of_114ea0e;
 mod of_2819c9a;
+mod of_693f8a5;
 mod of_9e5a4c9;
 mod of_ef356f5;
 mod runs;

@@ -33,7 +33,7 @@ pub(super) const TRANSFERS: Quantity = Quantity {
 pub(super) const FUNDS: Quantity = Quantity {
     name: "funds",
     title: Text::new("Alice’s balance", "alice 的余额"),
-    gloss: Text::new("If it is too little, her bank refuses.", "余额不足时，她的银行会拒绝。"),
+    gloss: Text::new("If it is too little, the bank refuses.", "余额不足时，银行会拒绝。"),
     range: Range::Count { default: 1_000, least: 0, most: 1_000_000 },
 };
 
@@ -101,8 +101,8 @@ pub const PAYERS: Switch = Switch {
             "alice",
             Text::new("alice, twice", "alice 付两次"),
             Text::new(
-                "She pays everybody else, in both transfers.",
-                "两笔转账都由她付给其他所有人。",
+                "One account pays everybody else, in both transfers.",
+                "两笔转账都由同一个账户付给其他所有人。",
             ),
         ),
         choice(

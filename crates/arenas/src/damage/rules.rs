@@ -210,7 +210,7 @@ fn customer(case: &Case, mark: Marker) {
         let text = match case.payment(part).map(|payment| payment.settlement) {
             None | Some(Settlement::NotSubmitted) => continue,
             Some(Settlement::Acknowledged) => phrase!("told “done”", "已告知成功"),
-            Some(Settlement::Declined) => phrase!("told “declined”", "已告知失败"),
+            Some(Settlement::Declined) => phrase!("told “declined”", "已告知被拒绝"),
             Some(Settlement::Failed) => phrase!("never undone", "始终没有撤销"),
             Some(Settlement::Open | Settlement::GivenUp) => phrase!("no result", "悬而未决"),
         };

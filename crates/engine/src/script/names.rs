@@ -32,14 +32,20 @@ impl PartNames {
         let or_number = |name: Option<Option<&str>>, number: usize| {
             name.flatten().map_or_else(|| number.to_string(), str::to_owned)
         };
+        // A question that has moved may have kept the number of another one's place.
+        let kept = Vec::from_iter(asks.clone().flatten());
+        let mut question =
+            |number: usize, is_asked: bool| match is_asked.then(|| asks.next()).flatten().flatten()
+            {
+                Some(name) => name.to_owned(),
+                None if kept.contains(&number.to_string().as_str()) => format!("at-{number}"),
+                None => number.to_string(),
+            };
         let named = |(number, part): (usize, &Part)| {
             let written = part.question.as_ref().map_or(0, |question| question.choices.len());
             PartNames {
                 part: or_number(if part.text.is_empty() { None } else { says.next() }, number),
-                question: or_number(
-                    if part.question.is_none() { None } else { asks.next() },
-                    number,
-                ),
+                question: question(number, part.question.is_some()),
                 choices: (1..=written).map(|number| or_number(choices.next(), number)).collect(),
             }
         };
@@ -74,6 +80,7 @@ pub(super) struct Taken<'t>(Vec<(NamedItem, &'t str, u32)>);
 
 impl<'t> Taken<'t> {
     /// Reserves the line's name, if it has one. The name must be unused, be safe in a URL, and begin with a letter.
+    /// A question may also keep the number that it had without a name.
     pub(super) fn take(&mut self, line: &Words<'t>) -> Result<(), ScriptError> {
         let kind = NamedItem::of(line.peek_text());
         if kind == Some(NamedItem::Question) {
@@ -81,7 +88,8 @@ impl<'t> Taken<'t> {
         }
         let Some((kind, name)) = kind.zip(line.name()) else { return Ok(()) };
         let is_plain = name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-');
-        if !is_plain || !name.starts_with(char::is_alphabetic) {
+        let is_kept_number = kind == NamedItem::Question && name.parse::<usize>().is_ok();
+        if !is_plain || !name.starts_with(char::is_alphabetic) && !is_kept_number {
             return Err(
                 line.fail(ErrorKind::Expected { want: Want::Title, found: format!("[{name}]") })
             );
@@ -112,6 +120,11 @@ mod tests {
     fn whatever_has_no_name_goes_by_its_number() {
         let lines = "ask[times] charges\nsay One.\nSay【Lease】二。\nask Why?\nchoice Because\nright[luck] Luck";
         assert_eq!(names(lines).unwrap(), ["1/times/", "2/2/", "lease/3/1,luck"]);
+    }
+
+    #[test]
+    fn a_question_that_has_kept_its_number_shares_it_with_no_other() {
+        assert_eq!(names("ask charges\nsay One.\nask[1] total").unwrap(), ["1/at-1/", "2/1/"]);
     }
 
     #[test]

@@ -55,6 +55,8 @@ pub struct FixAsk {
     setup: String,
     /// The mistake whose listed fixes are all to be judged.
     mistake: Option<MistakeId>,
+    /// The place of the only one among those fixes that is to be judged.
+    only: Option<usize>,
     /// The limits whose attacks a finished draft has to face.
     limits: Vec<MistakeId>,
     /// The script of the lesson whose fix is to be judged.
@@ -79,6 +81,7 @@ impl FixAsk {
             declarations: Declarations::of(&[]),
             setup: script_of(setup),
             mistake: None,
+            only: None,
             limits: Vec::new(),
             lesson: lesson.to_owned(),
             name: name.to_owned(),
@@ -88,14 +91,23 @@ impl FixAsk {
 
     /// Writes the request to judge all the fixes of a mistake.
     pub fn judge_all(number: u32, listed: &MistakeFixes) -> String {
-        json::write(&FixAsk {
-            topic: Topic::Fixes,
+        json::write(&FixAsk::about(Topic::Fixes, number, listed))
+    }
+
+    /// Writes the request to judge the `nth` fix of a mistake, which a draft has taken.
+    pub fn judge_in_draft(number: u32, listed: &MistakeFixes, nth: usize) -> String {
+        json::write(&FixAsk { only: Some(nth), ..FixAsk::about(Topic::Draft, number, listed) })
+    }
+
+    fn about(topic: Topic, number: u32, listed: &MistakeFixes) -> FixAsk {
+        FixAsk {
+            topic,
             number,
             declarations: Declarations::of(&[&listed.flawed.setup]),
             setup: script_of(&listed.flawed.setup),
             mistake: Some(listed.mistake.id),
             ..FixAsk::default()
-        })
+        }
     }
 
     /// Writes the request to attack a finished draft, which has these `limits`.
@@ -128,17 +140,17 @@ impl FixAsk {
     pub(super) fn judges(&self) -> Option<Vec<FixJudge>> {
         self.declarations.load();
         let setup = Script::parse(&self.setup).ok()?.setup;
+        if let Some(mistake) = self.mistake {
+            let listed = self.declarations.fixes(mistake.get()?, &setup)?;
+            let fixes =
+                self.only.map_or(Some(&listed.fixes[..]), |nth| listed.fixes.get(nth..=nth))?;
+            return Some(fixes.iter().map(|fix| FixJudge::of_mistake(&listed, fix)).collect());
+        }
         if self.topic == Topic::Draft {
             let attack =
                 |limit: &MistakeId| Some(self.declarations.fixes(limit.get()?, &setup)?.attack);
             let attacks = self.limits.iter().filter_map(attack);
             return Some(vec![FixJudge::of_draft(&setup, &Vec::from_iter(attacks))]);
-        }
-        if let Some(mistake) = self.mistake {
-            let listed = self.declarations.fixes(mistake.get()?, &setup)?;
-            return Some(
-                listed.fixes.iter().map(|fix| FixJudge::of_mistake(&listed, fix)).collect(),
-            );
         }
         let FixableScript { script, fix_it } = FixableScript::parse(&self.lesson).ok()?;
         let fix_it = fix_it?;

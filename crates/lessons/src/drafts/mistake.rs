@@ -56,6 +56,11 @@ impl SetupChange {
         SetupChange(Vec::from_iter(terms).join(" "))
     }
 
+    /// Tells whether the fix only restarts a machine.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     /// Tells whether `setup` has the change. Every setup has that of a fix which only restarts a machine.
     pub fn is_in(&self, setup: &Setup) -> bool {
         self.0.is_empty() || condition_holds(&self.0, setup) == Some(true)

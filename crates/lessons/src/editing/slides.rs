@@ -65,6 +65,26 @@ impl EditedLesson {
         self.with_same_runs(self.patched(self.patch().insert(end, &lines), 0)?)
     }
 
+    /// Writes a name into each question that has none, so that it keeps its votes when its slide moves. `name` gets the
+    /// question's present id.
+    pub fn with_named_questions(
+        &self,
+        name: &dyn Fn(String) -> String,
+    ) -> Result<EditedLesson, Refusal> {
+        let mut source = self.source().to_owned();
+        for (part, names) in self.lesson.names().into_iter().enumerate().rev() {
+            if let Some(ask) = self.find(part, &["ask"]).pop().filter(|ask| ask.name.is_none()) {
+                let after_word =
+                    source[ask.own.start..].trim_start().trim_start_matches(char::is_alphabetic);
+                source.insert_str(
+                    source.len() - after_word.len(),
+                    &format!("[{}]", name(names.question)),
+                );
+            }
+        }
+        parsed(&source)
+    }
+
     pub(super) fn without_question(&self, part: usize) -> Result<EditedLesson, Refusal> {
         let owners = [Owner::Question(part), Owner::Part(part)];
         // The notes of a part that only asks go with its question.

@@ -48,6 +48,16 @@ impl EditedLesson {
         field.tidy(if is_first_only { text.lines().next().unwrap_or_default() } else { text })
     }
 
+    /// Finds the first part with a written question whose text, or one of whose choices, is still empty.
+    pub fn first_blank_question(&self, lang: Lang) -> Option<usize> {
+        self.parts().iter().enumerate().position(|(at, part)| {
+            let choices = part.question.as_ref().map_or(0, |question| question.choices.len());
+            let mut fields =
+                (0..choices).map(Field::Choice).chain((choices > 0).then_some(Field::Question));
+            fields.any(|field| self.text(at, field, lang).is_empty())
+        })
+    }
+
     fn said(&self, part: usize, field: Field) -> Option<&Said> {
         let part = self.parts().get(part);
         let question = part.and_then(|part| part.question.as_ref());

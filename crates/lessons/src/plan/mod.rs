@@ -203,7 +203,11 @@ impl Plan {
 
     /// Lists the lessons that end with advice for one's own system.
     pub fn advising(&self) -> impl Iterator<Item = &'static Arc<Lesson>> {
-        self.taught().filter(|lesson| !lesson.is_introduction())
+        // A talk's last sentence may be a word of thanks.
+        let has_advice = |lesson: &Lesson| {
+            !lesson.is_own() || lesson.names().pop().is_some_and(|last| last.part == "advice")
+        };
+        self.taught().filter(move |lesson| !lesson.is_introduction() && has_advice(lesson))
     }
 
     pub fn slides_after(&self, lesson: &Lesson) -> Vec<Slide> {

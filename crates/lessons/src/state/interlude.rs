@@ -113,7 +113,7 @@ impl LessonState {
     pub fn case_title(&self) -> Option<Text> {
         let case = self.lines_of(self.at, self.interlude()?)?;
         Some(if case.answers.is_empty() {
-            Text::new("The question’s case:", "演示题目中的情况：")
+            Text::new("A run to go with the question:", "与这道题相关的一次运行：")
         } else if self.plays_prediction(self.at, case) {
             Text::new("Your answer, played out:", "按你的答案运行：")
         } else {

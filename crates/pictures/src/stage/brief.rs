@@ -224,6 +224,12 @@ impl Column<'_> {
             | Piece::Copy(_, Some(_)) => 1,
             // A second charge is wrong only beside the first.
             Piece::Item(Item::Slip(_)) if pieces.iter().any(is_wrong) => 1,
+            // The card's label names the first thing that is wrong.
+            Piece::Item(item) | Piece::Large(item)
+                if self.guilty.first().is_some_and(|subject| subject.is_item(item)) =>
+            {
+                1
+            }
             Piece::Item(item) | Piece::Large(item) | Piece::Unsynced(item)
                 if self.guilty.iter().any(|subject| subject.is_item(item)) =>
             {

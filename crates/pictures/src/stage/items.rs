@@ -232,11 +232,11 @@ impl<'a> Column<'a> {
             self.pen.text(paint, strong, (right, y), share * strong.width(value), value);
             return LINE;
         }
-        // A label that has its line to itself may reach into the margin.
-        for (font, x, room, text) in [
-            (thin, left, self.w - margins.0 - 1.0, label),
-            (strong, right, self.w - 2.0 * margins.1, value),
-        ] {
+        // A label that has its line to itself may reach into the margin. Without a label, the value is beside the icon there.
+        let for_value = if label.is_empty() { right - left } else { self.w - 2.0 * margins.1 };
+        for (font, x, room, text) in
+            [(thin, left, self.w - margins.0 - 1.0, label), (strong, right, for_value, value)]
+        {
             for line in font.lines(text, room).into_iter().filter(|it| !it.is_empty()) {
                 self.pen.text(paint, font, (x, y), room, line);
                 y += NEXT_LINE;

@@ -175,6 +175,9 @@ pub enum Deleted {
     Results,
     #[serde(rename = "hand_ins")]
     HandIns,
+    /// The hand-in of the student with this name.
+    #[serde(rename = "hand_in")]
+    HandIn(String),
     #[serde(rename = "planned_course")]
     PlannedCourse(String),
     #[serde(rename = "followed_course")]
@@ -199,6 +202,7 @@ impl Deleted {
         let (kind, title) = match self {
             Deleted::Results => (Text::new("The results of all classes", "所有班次的结果"), ""),
             Deleted::HandIns => (Text::new("The table of hand-ins", "已交作业的表格"), ""),
+            Deleted::HandIn(name) => (Text::new("A hand-in", "一份作业"), &**name),
             Deleted::PlannedCourse(title) => {
                 (Text::new("Your own course", "你安排的课程"), &**title)
             }

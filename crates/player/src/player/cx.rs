@@ -56,17 +56,14 @@ pub enum Effect {
     BeginPlaying,
     /// Tell a draft what has become of a fix.
     Draft(&'static Entry, Box<FixEvent>),
+    /// Bring back a draft's progress as it was deleted at this time.
+    RestoreDraft(&'static Entry, u64),
 }
 
 #[derive(Clone)]
 pub enum FixEvent {
     Applied(AppliedFix),
-    /// The verdict has come after the fix was applied.
-    Judged(AppliedFix),
-    Undone {
-        from: Setup,
-        to: Setup,
-    },
+    Undone { from: Setup, to: Setup },
 }
 
 #[derive(Clone, PartialEq)]
@@ -75,8 +72,8 @@ pub struct AppliedFix {
     pub change: SetupChange,
     pub from: Setup,
     pub to: Setup,
-    /// Whether it is known, or else expected, to end the mistake.
-    pub works: bool,
+    /// Whether it ends the mistake, or `None` if it has no verdict yet.
+    pub works: Option<bool>,
 }
 
 sendable!(Effect);

@@ -9,6 +9,7 @@ pub mod cx;
 pub mod diagram;
 pub mod drag;
 pub mod film;
+mod first_fault;
 pub mod flow;
 pub mod free_play;
 pub mod inspect;

@@ -55,6 +55,8 @@ pub struct Run {
     pub lacks_a_fault: bool,
     /// Whether the last change applied a fix, so that Undo takes it back.
     pub has_new_fix: bool,
+    /// The time at which the last change deleted the draft's progress, so that Undo brings that back too.
+    pub deletion: Option<u64>,
     pub challenge: Option<Challenge>,
     /// The tool that opened the run, or `None` once the user has changed the run.
     pub opener: Option<Opener>,
@@ -110,6 +112,7 @@ impl Run {
             earlier: Vec::new(),
             lacks_a_fault: false,
             has_new_fix: false,
+            deletion: None,
             challenge: None,
             opener: None,
         }
@@ -138,6 +141,7 @@ impl Run {
         SavedTimeline {
             lacks_a_fault: self.lacks_a_fault,
             has_new_fix: self.has_new_fix,
+            deletion: self.deletion,
             draft,
             ..self.survey(save_timeline)
         }
@@ -149,7 +153,7 @@ impl Run {
             self.earlier.remove(0);
         }
         self.earlier.push(Rc::new(before));
-        self.has_new_fix = false;
+        (self.has_new_fix, self.deletion) = (false, None);
         self.opener.take_if(|opener| *opener != Opener::Projector);
     }
 
@@ -200,15 +204,20 @@ impl Run {
     /// Returns the run as it was before its last change.
     pub fn undone(&self) -> Option<Run> {
         let (last, earlier) = self.earlier.split_last()?;
-        Some(Run {
+        let mut run = Run {
             earlier: earlier.to_vec(),
             origin: self.origin.clone(),
             guide: self.guide.clone(),
-            lacks_a_fault: last.lacks_a_fault,
-            has_new_fix: last.has_new_fix,
-            draft: last.draft(),
             ..Run::new(restore_timeline(last)?.0)
-        })
+        };
+        run.recall(last);
+        Some(run)
+    }
+
+    /// Takes back what [`Run::saved`] has stored beside the timeline.
+    pub fn recall(&mut self, saved: &SavedTimeline) {
+        (self.lacks_a_fault, self.has_new_fix) = (saved.lacks_a_fault, saved.has_new_fix);
+        (self.deletion, self.draft) = (saved.deletion, saved.draft());
     }
 
     pub fn look(&self) -> Ref<'_, Timeline> {

@@ -3,6 +3,7 @@
 use faultline_arenas::program::Language;
 use faultline_engine::words::Lang;
 use faultline_engine::words::narrate::protocol_title;
+use faultline_lab::weak_spots::words;
 use faultline_lessons::{ReviewTask, levels};
 
 use super::free_play::{Guide, cluster};
@@ -127,6 +128,17 @@ impl Run {
         } else {
             title.into()
         }
+    }
+
+    /// Names the protocol and its changed settings. Those that a draft begins with are its mistakes, so they are left out.
+    pub fn subject(&self, lang: Lang) -> String {
+        let run = self.look();
+        let (setup, entry) = (run.setup(), run.setup().entry);
+        let Some(draft) = &self.draft else { return words::subject(lang, setup) };
+        let title =
+            [protocol_title(lang, entry.arena, entry.id), FIRST_DRAFT.say(lang)].map(String::from);
+        let changes = words::differences(lang, setup, &draft.setup.under(entry));
+        [title.into(), changes].concat().join(" · ")
     }
 
     pub fn review_task(&self) -> Option<ReviewTask> {

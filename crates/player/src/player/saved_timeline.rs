@@ -20,6 +20,9 @@ pub struct SavedTimeline {
     /// Whether that change applied a fix.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_new_fix: bool,
+    /// The time at which that change deleted a draft's progress.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deletion: Option<u64>,
     /// The protocol whose first draft the run belongs to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draft: Option<String>,
@@ -62,6 +65,7 @@ pub fn save_timeline(timeline: &mut Timeline) -> SavedTimeline {
         position,
         lacks_a_fault: false,
         has_new_fix: false,
+        deletion: None,
         draft: None,
     }
 }

@@ -8,30 +8,20 @@ use faultline_engine::words::{Lang, Text, narrate};
 use faultline_engine::{Lapse, PlayError, RunFault, Timeline};
 use faultline_kernel::{Refusal, Span};
 
-use super::run::branch_name;
+use super::run::{Run, branch_name};
 use crate::base::notice::{Notice, Part, Unreadable};
 
 /// The maximum number of successful payments that a headline lists separately. Above it, payments
 /// with the same outcome share a clause, so that the headline does not crowd the stage.
 const MOST_LISTED_SINGLY: usize = 3;
 
-/// Returns a run's title: its number, protocol and changed settings.
-pub(crate) fn run_title(lang: Lang, at: usize, run: &Timeline) -> String {
-    let setup = run.setup();
-    let mut title = fill(
-        RUN.say(lang),
-        &[&(at + 1).to_string(), narrate::protocol_title(lang, setup.entry.arena, setup.entry.id)],
-    );
-    for setting in setup.settings.changed() {
-        title.push_str(" · ");
-        title.push_str(&narrate::setting(lang, &setting));
-    }
-    title
+/// Returns a run's title: its number and its subject.
+pub(crate) fn run_title(lang: Lang, at: usize, run: &Run) -> String {
+    fill(RUN.say(lang), &[(at + 1).to_string(), run.subject(lang)])
 }
 
-/// Returns a run's title, followed by the branch's name if there are several branches.
-pub(crate) fn branch_title(lang: Lang, at: usize, run: &Timeline) -> String {
-    let title = run_title(lang, at, run);
+/// Returns a run's `title`, followed by the branch's name if there are several branches.
+pub(crate) fn branch_title(lang: Lang, title: String, run: &Timeline) -> String {
     if run.branches().len() == 1 {
         return title;
     }
@@ -334,7 +324,8 @@ mod tests {
     fn in_chinese_a_blank_parts_numbers_and_names_from_words() {
         let script = scripts::find("acknowledged-too-early").expect("it is in the list");
         let run = Script::parse(script.text).expect("it can be read").play().timeline;
-        let mut said = vec![run_title(Lang::Zh, 1, &run), line_and_column(Lang::Zh, 3, 4)];
+        let mut said =
+            vec![run_title(Lang::Zh, 1, &Run::new(run.clone())), line_and_column(Lang::Zh, 3, 4)];
         said.extend([100, -100].into_iter().filter_map(|cents| drift(Lang::Zh, Cents(cents))));
         said.extend([0, 1].map(|id| branch_name(Lang::Zh, &run, faultline_engine::BranchId(id))));
         for said in said {

@@ -136,6 +136,9 @@ impl Player {
             let (from, to) = (changed.look().setup().clone(), self.run(cx).look().setup().clone());
             cx.queue(Effect::Draft(draft.setup.entry, Box::new(FixEvent::Undone { from, to })));
         }
+        if let Some((draft, at)) = changed.draft.as_ref().zip(changed.deletion) {
+            cx.queue(Effect::RestoreDraft(draft.setup.entry, at));
+        }
         self.ask_panels(&mut |panel, player| {
             panel.after_undo(player, cx, before);
             false

@@ -1,9 +1,9 @@
 //! The row above a run: its verdict, Why? and Explore.
 
-use faultline_engine::News;
 use faultline_engine::words::explore::FIND_BREAK;
 use faultline_engine::words::why::WHY;
 use faultline_engine::words::{Lang, Text};
+use faultline_engine::{News, Timeline};
 use faultline_lab::Command;
 use yew::prelude::*;
 
@@ -19,6 +19,7 @@ use crate::player::Player;
 use crate::player::cx::PageCx;
 use crate::player::drag::held::HeldFault;
 use crate::player::free_play::moves::FreePlayMessage;
+use crate::player::see_as::view::ways_in;
 use crate::player::view::board::{BoardProps, Buttons, verdict};
 use crate::player::view::laws::ask;
 use crate::player::view::transport::UNDO;
@@ -30,6 +31,7 @@ const WHAT_CHANGES: Text = Text::new(
     "What changes with a fix, or another protocol?",
     "修复之后，或换个协议，有什么不同？",
 );
+const WHAT_IS_KNOWN: Text = Text::new("What can one machine know?", "一台机器能知道多少？");
 const NOTHING_BROKE: Text = Text::new("Nothing has broken so far.", "目前还没有出问题。");
 const ALL_SETTINGS: Text = Text::new("All settings", "全部设置");
 
@@ -74,11 +76,17 @@ fn questions(player: &Player, cx: &PageCx, tools: Html) -> Html {
             <Explore>
                 { tool(html! { <ToWeakSpots /> }, WHEN, lang) }
                 if !is_comparing { { tool(compare.clone(), WHAT_CHANGES, lang) } }
+                if !is_comparing && run.lesson_state().is_none() { { tool(viewpoints(&run.look(), lang), WHAT_IS_KNOWN, lang) } }
                 { tools }
             </Explore>
             if is_comparing { { compare } }
         </div>
     }
+}
+
+#[inline(never)]
+fn viewpoints(run: &Timeline, lang: Lang) -> Html {
+    ways_in(run, &Vec::from_iter(run.world().world().node_ids()), lang)
 }
 
 /// Draws the tools that free play has on its screen, for a lesson's Inspect.

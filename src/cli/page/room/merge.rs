@@ -22,7 +22,10 @@ impl Room {
         let earlier = if is_later { mem::replace(self, backup) } else { backup };
         self.changes = changes;
 
-        for (device, phone) in earlier.phones {
+        for (device, mut phone) in earlier.phones {
+            if !is_same_round {
+                phone.answers.clear();
+            }
             let is_admitted = !self.shown.closed && self.phones.len() < MOST_PHONES;
             match self.phones.get_mut(&device) {
                 Some(later) => {
@@ -49,6 +52,7 @@ impl Room {
                 && !own.has_votes_of(closed)
             {
                 own.forget_votes();
+                let question = closed.question().unwrap_or(question);
                 self.phones.values_mut().for_each(|phone| _ = phone.answers.remove(question));
             }
         }

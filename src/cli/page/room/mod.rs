@@ -22,6 +22,8 @@ const HERE: Duration = Duration::from_secs(45);
 /// A phone's view of [`Shown`], without what only the trainer may know.
 #[derive(Debug, Serialize)]
 pub(super) struct PhoneView<'r> {
+    /// See [`Shown::round`].
+    round: u32,
     question: &'r str,
     phase: Phase,
     link: &'r str,
@@ -50,7 +52,7 @@ struct Phone {
     /// The vote on the shown question, in a file without ballots. Only [`Room::migrate`] reads it.
     #[serde(rename = "choice", default, skip_serializing)]
     choice: Option<usize>,
-    /// Whether the phone's answer was right, by question.
+    /// Whether the phone's last answer in this class was right, by question.
     #[serde(rename = "answers")]
     answers: HashMap<String, bool>,
 }
@@ -65,9 +67,6 @@ impl Phone {
 pub(super) struct Room {
     #[serde(rename = "shown")]
     shown: Shown,
-    /// Whether the course's closing slide was shown, and no question since.
-    #[serde(rename = "has_ended")]
-    pub(super) has_ended: bool,
     /// The number of screens that were shown.
     #[serde(rename = "version")]
     pub(super) version: u64,
@@ -99,6 +98,11 @@ impl Room {
         }
     }
 
+    /// Tells whether the course's closing slide is shown.
+    pub(super) fn has_ended(&self) -> bool {
+        self.shown.ends
+    }
+
     pub(super) fn exercises_mut(&mut self) -> &mut Gradebook {
         self.changes += 1;
         &mut self.exercises
@@ -114,19 +118,20 @@ impl Room {
         if shown == self.shown || shown.rank() < self.shown.rank() {
             return false;
         }
-        self.has_ended = shown.ends || (self.has_ended && shown.phase != Phase::Open);
         if self.shown.lead.is_some() && shown.round != self.shown.round {
             self.ballots.clear();
+            self.phones.values_mut().for_each(|phone| phone.answers.clear());
             self.exercises = Gradebook::default();
         }
         if !shown.question.is_empty() {
             let ballot = self.ballots.entry(shown.question.clone()).or_default();
             ballot.follow(&shown);
+            let question = ballot.question().unwrap_or(&shown.question);
             for (device, phone) in &mut self.phones {
                 if !shown.truth.is_empty()
                     && let Some(choice) = ballot.choice_of(device)
                 {
-                    phone.answers.insert(shown.question.clone(), shown.truth.contains(&choice));
+                    phone.answers.insert(question.to_owned(), shown.truth.contains(&choice));
                 }
             }
         }
@@ -191,6 +196,7 @@ impl Room {
             self.ballot().and_then(Ballot::row).map_or_else(|| self.votes(), |row| row.votes)
         });
         Some(PhoneView {
+            round: self.shown.round,
             question,
             phase: self.phase(),
             link,

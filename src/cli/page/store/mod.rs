@@ -80,7 +80,7 @@ impl Store {
                 complain(&format!("cannot read the last class from '{file}': {why}"))
             })
             .ok()
-            .filter(|saved| !saved.room.has_ended && !saved.secret.is_empty())
+            .filter(|saved| !saved.room.has_ended() && !saved.secret.is_empty())
     }
 
     /// Removes the class that a restart would resume. That needs no free space.

@@ -89,11 +89,15 @@ fn a_new_class_names_the_port_on_which_it_goes_on() {
 }
 
 #[test]
-fn a_class_is_over_after_its_last_slide_or_a_long_pause() {
+fn a_class_is_over_at_its_last_slide_or_after_a_long_pause() {
     let folder = TempFolder::new("over");
-    for (afterwards, resumes) in [(Shown::default(), false), (asking("one more"), true)] {
+    let closing = Shown { ends: true, ..Shown::default() };
+    let reading = Shown { link: "learn/the-pause".into(), ..Shown::default() };
+    for (afterwards, resumes) in
+        [(closing.clone(), false), (reading, true), (asking("one more"), true)]
+    {
         let class = folder.start(false);
-        class.room().show(Shown { ends: true, ..Shown::default() });
+        class.room().show(closing.clone());
         class.room().show(afterwards);
         class.save();
         assert_eq!(folder.resumes(), resumes);

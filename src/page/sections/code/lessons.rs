@@ -28,6 +28,7 @@ impl YourCode {
             }
             Ok(lesson) if is_typed => cx.queue(TeachMessage::Edit(lesson.id)),
             Ok(lesson) => {
+                let lesson = cx.as_new_lesson(lesson);
                 cx.progress.keep_own_lesson(lesson);
                 cx.queue(TeachMessage::ShowNewLesson);
             }

@@ -141,7 +141,9 @@ impl SectionCx {
             return faultline_lessons::find(id);
         }
         let last = visited.rev().find_map(|id| faultline_lessons::find(id));
-        if last.is_some_and(|last| stops.within(last.id).is_some()) {
+        if last.is_some_and(|last| {
+            stops.within(last.id).is_some() && !self.progress.has_finished(last.id)
+        }) {
             return last;
         }
         let next = last.and_then(|last| self.lesson_after(last)).map(|next| next.id);

@@ -336,3 +336,15 @@ fn free_play_leads_back_only_to_the_lesson_that_it_came_from() {
         assert_eq!(state.route(), part("shipped-twice", 2));
     }
 }
+
+#[test]
+fn continue_does_not_offer_a_lesson_that_was_finished_before_a_look_back() {
+    let mut state = newcomer();
+    state.send(PageMessage::Go(part("the-herd", 1)));
+    while !state.run().is_at_end() {
+        state.send(LessonMessage::Turn { onward: true });
+    }
+    state.send(LessonMessage::Turn { onward: false });
+    state.send(PageMessage::Go(Route::Home(Section::Learn)));
+    assert_ne!(state.cx.lesson_to_continue().unwrap().id, "the-herd");
+}

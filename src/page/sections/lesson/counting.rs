@@ -16,6 +16,21 @@ impl SectionCx {
         self.take_lead();
     }
 
+    /// Goes back to the class before the present one if its results are back, and the present one has none.
+    pub(crate) fn return_to_class(&mut self) {
+        let present = &self.classroom.cohort;
+        let is_last = |cohort: &&Cohort| {
+            cohort.server == present.server && cohort.round == present.round.wrapping_sub(1)
+        };
+        let last = self.progress.results.iter().map(|tally| &tally.cohort).rfind(is_last).cloned();
+        if let Some(cohort) = last.filter(|_| !self.has_class_voted()) {
+            let round = cohort.round;
+            self.enter_class(cohort, round);
+            // As after a reload, the server's next report says who leads.
+            self.classroom.class.iter_mut().for_each(|class| class.term = 0);
+        }
+    }
+
     /// Makes `cohort` the class whose votes are counted.
     pub(super) fn enter_class(&mut self, cohort: Cohort, round: u32) {
         self.classroom.cohort = cohort;
@@ -39,18 +54,20 @@ impl SectionCx {
         Cohort { number: last.saturating_add(1), date: today.clone(), ..cohort }
     }
 
-    /// Gives a question the votes of its latest asking in this class. If its choices have changed since, it is asked
-    /// again.
+    /// Gives a question the votes of its latest asking in this class. If it has other choices by now, and not only other
+    /// words, it is asked again.
     pub(crate) fn with_votes(&self, asked: Tally) -> Tally {
         let cohort = self.voting_cohort();
         let rows = self.progress.results.iter();
         let askings = rows.filter(|row| row.question == asked.question && row.cohort == cohort);
         match askings.max_by_key(|row| row.asking).cloned() {
-            Some(row) if row.choices != asked.choices => {
+            Some(row) if !row.has_choices_of(&asked) => {
                 Tally { asking: row.asking, ..asked }.asked_again()
             }
-            Some(row) if asked.truth.is_empty() => row,
-            Some(row) => Tally { truth: asked.truth, ..row },
+            Some(Tally { cohort, asking, votes, hands, truth, .. }) => {
+                let truth = if asked.truth.is_empty() { truth } else { asked.truth };
+                Tally { cohort, asking, votes, hands, truth, ..asked }
+            }
             None => asked.with_phones(&[]),
         }
     }
@@ -85,6 +102,7 @@ impl RunScreen {
             title: Bilingual::of(|lang| lesson_state.lesson().title(lang).to_owned()),
             asks: Bilingual { en: en.text, zh: zh.text },
             choices: choices.map(|(en, zh)| Bilingual { en, zh }).collect(),
+            names: lesson_state.choice_names(at),
             truth: lesson_state.right_choices(at),
             ..Tally::default()
         }))

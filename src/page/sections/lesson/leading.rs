@@ -203,6 +203,13 @@ impl SectionCx {
         }
     }
 
+    /// Has a browser that follows go to the leading one's slide, wherever it was itself.
+    pub(crate) fn catch_up_with_lead(&mut self) {
+        if let Some(Class { following: Some(following), .. }) = &mut self.classroom.class {
+            following.arrived = None;
+        }
+    }
+
     /// Closes the class to new phones, or opens it again.
     pub(crate) fn close_class(&mut self, closed: bool) {
         self.take_lead();

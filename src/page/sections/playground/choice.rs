@@ -22,8 +22,9 @@ pub(super) fn protocols_in(found: &Found) -> Vec<&'static Entry> {
 
 #[cfg(test)]
 mod tests {
-    use faultline_arenas::settings::Value;
+    use faultline_engine::catalog::Setup;
     use faultline_engine::words::Lang;
+    use faultline_lessons::drafts::with_all_fixes;
     use faultline_player::base::message::PageMessage;
     use faultline_player::player::free_play;
     use faultline_player::player::free_play::moves::FreePlayMessage;
@@ -66,13 +67,16 @@ mod tests {
     }
 
     #[test]
-    fn a_shop_opens_with_every_cure_on() {
-        for entry in catalog::all().filter(|entry| entry.arena.id == "checkout") {
-            let settings = free_play::defaults(entry).settings;
-            for switch in entry.knobs.switches {
-                let Some(Value::Choice(value)) = settings.get(switch.name) else { continue };
-                assert!(!value.is_mistake, "{}: {}", entry.id, switch.name);
-            }
+    fn a_protocol_opens_with_every_fix_on_and_with_ordinary_amounts() {
+        for entry in catalog::all() {
+            let opening = free_play::defaults(entry);
+            assert!(with_all_fixes(&opening) == opening, "{}", entry.id);
+            assert_eq!(
+                opening.settings.get("funds"),
+                Setup::of(entry).settings.get("funds"),
+                "{}",
+                entry.id
+            );
         }
     }
 }

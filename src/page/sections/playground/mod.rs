@@ -184,11 +184,11 @@ impl Screens for Playground {
         }
     }
 
-    fn receive(&mut self, _: &mut SectionCx, news: WorkerNews) {
+    fn receive(&mut self, cx: &mut SectionCx, news: WorkerNews) {
         self.tables.receive(news);
         self.rush.iter_mut().for_each(|rush| rush.receive(news));
         if let PlaygroundScreen::Draft(open) = &mut self.screen {
-            open.ending.receive(news);
+            open.receive(cx, news);
         }
     }
 }

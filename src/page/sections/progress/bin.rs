@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_engine::catalog::Entry;
 use faultline_lessons::own;
 use faultline_lessons::plan::Plan;
 use faultline_player::base::notice::{Deleted, Notice};
@@ -98,6 +99,19 @@ impl SectionCx {
         };
         let dated = deletion.items.into_iter().map(|item| (now, restored(item))).collect();
         self.add_items(dated);
+        if deletion.what == Deleted::Results {
+            self.return_to_class();
+        }
+    }
+
+    /// Puts the progress of a draft that was deleted `at` this time back. What was found or fixed since stays.
+    #[inline(never)]
+    pub(crate) fn restore_draft(&mut self, entry: &'static Entry, at: u64) {
+        if self.progress.bin.iter().any(|deletion| deletion.at == at) {
+            self.progress.drafts.forget_undone_changes(entry);
+            self.undelete(at);
+            self.dismiss_if(|notice| matches!(notice, Notice::Deleted(..)));
+        }
     }
 
     /// Merges items from a file or the bin, also those that were deleted. Returns the new and the changed ones.

@@ -8,7 +8,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use faultline_engine::link::{self, End};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lessons::plan::{AS_NEEDED, BUILT_IN, Plan, Slide};
-use faultline_lessons::{Lesson, own};
+use faultline_lessons::{Lesson, find, own};
 use faultline_player::base::notice::Notice;
 use faultline_player::player::say;
 use faultline_player::player::scripts::{self, Trouble};
@@ -17,6 +17,7 @@ use crate::class::lead::SlidePosition;
 use crate::page::sections::SectionCx;
 use crate::page::sections::lesson::turning::AgendaItem;
 use crate::page::sections::progress::Progress;
+use crate::page::sections::progress::item::Item;
 
 /// The separator before the minutes, the title and each of the trainer's own lessons in a course's link.
 const WITH: char = '~';
@@ -96,6 +97,14 @@ impl Progress {
         }
     }
 
+    /// Finds the own lesson that has the lasting id of `lesson`.
+    pub(super) fn own_version_of(&self, lesson: &Lesson) -> Option<&'static Arc<Lesson>> {
+        self.own_lessons
+            .iter()
+            .filter_map(|id| find(id))
+            .find(|own| own.lasting_id() == lesson.lasting_id())
+    }
+
     /// Gives `linked`, whose link has no minutes, the timing of the trainer's own or a built-in course with that link.
     pub(crate) fn timed(&self, linked: Plan) -> Plan {
         let mut known =
@@ -106,6 +115,32 @@ impl Progress {
 }
 
 impl SectionCx {
+    /// Returns the own lesson with the text of `lesson`, or else that text under a lasting id that no other lesson has.
+    pub(crate) fn as_new_lesson(&self, lesson: &'static Arc<Lesson>) -> &'static Arc<Lesson> {
+        let (text, kept) = (own::without_id(&lesson.source), &self.progress.own_lessons);
+        let same = kept
+            .iter()
+            .filter_map(|id| find(id))
+            .find(|kept| own::without_id(&kept.source) == text);
+        let id = own::id_of(&format!("{} {kept:?} {text}", self.now()));
+        same.or_else(|| own::adopt_as(&id, self.now(), text).ok()).unwrap_or(lesson)
+    }
+
+    /// Keeps a lesson of a course's link, unless there is a later version of it. An earlier one goes to the bin. Returns
+    /// the id of the version that stays.
+    fn take_linked_lesson(&mut self, linked: &'static Arc<Lesson>) -> &'static str {
+        match self.progress.own_version_of(linked) {
+            _ if self.progress.own_lessons.contains(&linked.id) => {}
+            Some(own) if own.revision() > linked.revision() => return own.id,
+            Some(own) => {
+                self.revise_lesson(own.id, linked);
+                self.displace(vec![Item::Lesson(own.source.to_string())]);
+            }
+            None => self.progress.keep_own_lesson(linked),
+        }
+        linked.id
+    }
+
     /// Replaces lesson `old` by `new`, or removes it, in the trainer's list and all courses.
     pub(crate) fn replace_lesson(&mut self, old: &str, new: Option<&'static str>) {
         let Progress { own_lessons, planned, followed, .. } = &mut self.progress;
@@ -127,6 +162,7 @@ impl SectionCx {
         let (ids, texts) = fragment.split_once(WITH).unwrap_or((&fragment, ""));
         let (mut trouble, mut title, mut minutes) = (None, String::new(), None);
         let texts = if Plan::is_link(ids) { texts } else { "" };
+        let mut ids = ids.to_owned();
         for packed in texts.split_terminator(WITH) {
             if let Some(own) = packed.strip_prefix(TITLED) {
                 let own = String::from_utf8(URL_SAFE_NO_PAD.decode(own).unwrap_or_default());
@@ -142,11 +178,11 @@ impl SectionCx {
                 Err(why) => Err(narrate::link_error(self.lang(), &why)),
             };
             match lesson {
-                Ok(lesson) => self.progress.keep_own_lesson(lesson),
+                Ok(lesson) => ids = ids.replace(lesson.id, self.take_linked_lesson(lesson)),
                 Err(why) => trouble = Some(Notice::Linked(why)),
             }
         }
-        let plan = Plan::linked(ids).map(|plan| Plan { title, ..plan });
+        let plan = Plan::linked(&ids).map(|plan| Plan { title, ..plan });
         let plan = plan.map(|plan| match minutes {
             Some(minutes) => paced(plan, minutes),
             None => self.progress.timed(plan),

@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use faultline_engine::words::Text;
 use faultline_lessons::plan::Plan;
-use faultline_lessons::{Lesson, find, own, text};
+use faultline_lessons::{Lesson, find, text};
 use faultline_player::base::choices::{Dialog, DisplayMode};
 use faultline_player::base::message::sendable;
 use faultline_player::base::notice::{Deleted, Notice};
@@ -146,6 +146,7 @@ impl Teach {
                 if let Some(route) = cx.classroom.left_at.clone() {
                     cx.go(&route);
                     cx.window.mode = DisplayMode::Presented;
+                    cx.catch_up_with_lead();
                 }
             }
             TeachMessage::FollowLead => {
@@ -157,17 +158,12 @@ impl Teach {
                 // The script editor shows the mistake.
                 Err(_) => cx.queue(CodeMessage::Keep(text)),
             },
-            TeachMessage::Edit(id) => {
-                let own = find(id).and_then(|lesson| {
-                    if lesson.is_own() { Some(lesson) } else { own::adopt(&lesson.source).ok() }
-                });
-                own.into_iter().for_each(|lesson| self.edit(cx, lesson));
-            }
+            TeachMessage::Edit(id) => find(id).into_iter().for_each(|lesson| self.edit(cx, lesson)),
             TeachMessage::Editor(message) => {
                 let Some(editor) = &mut self.editor else { return };
                 let presents = message == EditorMessage::Present;
                 editor.update(cx, message);
-                if presents {
+                if presents && editor.is_presented {
                     let id = editor.id();
                     self.present_alone(cx, id);
                 }
@@ -196,13 +192,15 @@ impl Teach {
 
     /// Opens the slide editor with a lesson, which becomes one of the trainer's own if it is not yet.
     fn edit(&mut self, cx: &mut SectionCx, lesson: &'static Arc<Lesson>) {
+        let is_kept = cx.progress.own_lessons.contains(&lesson.id);
+        let lesson = if is_kept { lesson } else { cx.as_new_lesson(lesson) };
         cx.enter_home(Section::Teach);
         if let Some(mut left) = self.editor.take_if(|editor| editor.id() != lesson.id) {
             left.keep(cx);
             left.close_script(cx);
         }
         cx.progress.keep_own_lesson(lesson);
-        self.editor.get_or_insert_with(|| SlideEditor::new(cx, lesson)).is_presented = false;
+        self.editor.get_or_insert_with(|| SlideEditor::new(lesson)).is_presented = false;
         self.screen = TeachScreen::Editor;
     }
 
@@ -219,8 +217,8 @@ impl Teach {
         cx.begin_class();
     }
 
-    /// Opens the slide editor if the route leads there. Each edit changes a lesson's id, so the browser's history has ids
-    /// that are gone. They lead to the lesson that was edited last.
+    /// Opens the slide editor if the route leads there. The browser's history has the ids of earlier
+    /// versions. They lead to the lesson that was edited last.
     #[inline(never)]
     fn open_editor(&mut self, cx: &mut SectionCx, route: &Route) -> Option<()> {
         let last = self.editor.as_ref();
@@ -250,6 +248,7 @@ impl Teach {
     fn add_slide(&mut self, cx: &mut SectionCx, title: &str, body: &str) {
         match check_lesson(cx.lang(), &text::script(title, body)) {
             Ok(slide) => {
+                let slide = cx.as_new_lesson(slide);
                 cx.progress.keep_own_lesson(slide);
                 self.planner.new_slide = Default::default();
                 let lessons = &mut cx.progress.planned.lessons;

@@ -62,7 +62,11 @@ fn edit(page: &mut State, id: &'static str, old: &str, new: &str) {
 }
 
 fn sources(ids: &[&str]) -> Vec<String> {
-    ids.iter().map(|id| faultline_lessons::find(id).unwrap().source.to_string()).collect()
+    ids.iter()
+        .map(|id| {
+            faultline_lessons::own::without_id(&faultline_lessons::find(id).unwrap().source).into()
+        })
+        .collect()
 }
 
 #[test]
@@ -592,4 +596,42 @@ fn the_outline_tells_what_the_run_does_and_names_the_cures_that_keep_it_whole() 
     assert_eq!(cured.headlines(Lang::En), [("Order 42 paid and shipped".into(), false)]);
     assert!(cured.cures_in_the_way().unwrap().iter().any(|cure| cure.name == "duplicates"));
     assert_eq!(broken.cures_in_the_way(), None);
+}
+
+#[test]
+fn a_courses_new_link_updates_its_slides_and_an_old_link_takes_nothing_back() {
+    let (mut trainer, mut student) = (with_own_lesson(), State::new(Lang::En, true));
+    let link = |trainer: &State| course_link(&trainer.cx.progress.planned, link::stored);
+    let (old, first) = (link(&trainer), trainer.cx.progress.own_lessons[0]);
+    edit(&mut trainer, first, "Two.", "The end.");
+    for link in [&old, &link(&trainer), &old] {
+        student.send(PageMessage::Follow(link.clone()));
+    }
+    trainer.send(PageMessage::Follow(old));
+    for page in [&student, &trainer] {
+        assert_eq!(sources(&page.cx.progress.own_lessons), [MINE.replace("Two.", "The end.")]);
+        assert_eq!(page.cx.progress.followed.lessons[4..], page.cx.progress.own_lessons);
+    }
+}
+
+#[test]
+fn two_trainers_who_begin_with_the_same_text_get_different_lessons() {
+    let ids = [1.0, 2.0].map(|now_ms| {
+        let mut page = State::new(Lang::En, true);
+        page.cx.window.now_ms = now_ms;
+        page.send(TeachMessage::Write(MINE.into()));
+        faultline_lessons::find(page.cx.progress.own_lessons[0]).unwrap().lasting_id().to_owned()
+    });
+    assert_ne!(ids[0], ids[1]);
+}
+
+#[test]
+fn the_closing_slide_quotes_an_own_lesson_only_for_its_advice() {
+    let mut page = with_own_lesson();
+    let advising =
+        |page: &State| page.cx.progress.planned.advising().filter(|lesson| lesson.is_own()).count();
+    assert_eq!(advising(&page), 0);
+    let mine = page.cx.progress.own_lessons[0];
+    edit(&mut page, mine, "say Two.", "say[advice] Use a key.");
+    assert_eq!(advising(&page), 1);
 }

@@ -210,6 +210,7 @@ pub fn restore(text: &str, fresh: State) -> Result<State, Unreadable> {
         state.code[Editor::Script as usize]
             .update(&mut state.cx, CodeMessage::Write(Editor::Script, rescued));
     }
+    state.cx.mark_released_fixes();
     state.learn.resume_stops(&state.cx);
     state.follow();
     Ok(state)
@@ -322,7 +323,7 @@ fn restore_workspace(
         chapter: saved.planner_chapter.clone(),
         new_slide: saved.new_slide.clone().unwrap_or_default(),
     });
-    saved.slide_editor.iter().for_each(|editor| editor.restore(&mut state.teach, &state.cx));
+    saved.slide_editor.iter().for_each(|editor| editor.restore(&mut state.teach));
     state.cx.runs.restore_recent(saved.recent_runs.iter().copied().filter_map(run).collect());
     saved.rush_hour.iter().for_each(|rush| rush.restore(&mut state.playground, &state.cx, run));
     sections::restore(saved, run, shows_whole_run, state);

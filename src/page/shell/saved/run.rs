@@ -130,8 +130,7 @@ impl SavedRun {
             (None, Some(own)) => Run::with_origin(own, timeline),
             (None, None) => Run::new(timeline),
         };
-        run.lacks_a_fault = self.timeline.lacks_a_fault;
-        run.draft = self.timeline.draft();
+        run.recall(&self.timeline);
         run.guide.clone_from(&self.guide);
         run.earlier = undo.iter().rev().cloned().map(Into::into).collect();
         run.section = self.section.unwrap_or(run.section);

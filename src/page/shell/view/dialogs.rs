@@ -4,7 +4,7 @@ use faultline_engine::words::terms::{GLOSSARY_TITLE, NOT_MODELLED};
 use faultline_engine::words::{self, Lang, Text};
 use faultline_player::base::choices::{Dialog, DisplayMode};
 use faultline_player::base::message::PageMessage;
-use faultline_player::base::section::Section;
+use faultline_player::base::section::{Editor, Section};
 use faultline_player::player::see_as::asked_see_as;
 use faultline_player::player::settings::form::{SETTINGS, settings};
 use faultline_player::player::view::board::BoardProps;
@@ -31,6 +31,10 @@ use crate::page::sections::teach::view::class::{self, Invitation};
 use crate::page::shell::state::State;
 
 const MAKE_LESSON: Text = Text::new("Make a lesson of this run", "把这次运行做成一课");
+const NO_LESSON: Text = Text::new(
+    "A lesson is made of the known mistakes of our protocols, not of your own program. For a lesson, make the same fault in the Playground.",
+    "课程是根据内置协议的已知错误生成的，不能用你自己的程序生成。想做成一课，请在演练场里制造同样的故障。",
+);
 
 pub(crate) fn open_dialog(state: &State) -> Html {
     state.cx.dialog().map(|dialog| modal(state, dialog)).unwrap_or_default()
@@ -57,7 +61,7 @@ fn modal(state: &State, dialog: Dialog) -> Html {
         Dialog::Share
             if let Some(answer) = state.editor_shown().and_then(|code| code.shared_answer(cx)) =>
         {
-            (SHARE.say(lang), html! { <ShareAnswer {answer} /> })
+            (SHARE.say(lang), html! { <>{ make_lesson(state) }<ShareAnswer {answer} /></> })
         }
         Dialog::Share if let Some(shown) = player.panel::<ShownMap>().as_deref().cloned() => {
             (SHARE.say(lang), html! { <ShareMap {shown} /> })
@@ -83,12 +87,19 @@ fn modal(state: &State, dialog: Dialog) -> Html {
     html! { <Modal key={title} {title} {lang} {on_close}>{ content }</Modal> }
 }
 
-/// Draws the button that makes a lesson of a run in the Playground.
+/// Draws the button that makes a lesson of a free run, or says why there is none.
 fn make_lesson(state: &State) -> Html {
-    let may_teach = state.cx.section() == Section::Playground
-        && state.cx.window.mode == DisplayMode::default()
-        && state.run().is_free();
-    html! { if may_teach { <MakeLesson run={state.run().clone()} label={MAKE_LESSON.say(state.cx.lang())} kept={state.cx.progress.own_lessons().to_vec()} /> } }
+    let (cx, run) = (&state.cx, state.run());
+    match cx.section() {
+        _ if cx.window.mode != DisplayMode::default() => Html::default(),
+        Section::Code(Editor::Python | Editor::Sql) => {
+            html! { <p class="gloss">{ NO_LESSON.say(cx.lang()) }</p> }
+        }
+        Section::Playground | Section::Code(Editor::Script) if run.is_free() => {
+            html! { <MakeLesson run={run.clone()} label={MAKE_LESSON.say(cx.lang())} kept={cx.progress.own_lessons().to_vec()} /> }
+        }
+        _ => Html::default(),
+    }
 }
 
 fn limits(lang: Lang) -> Html {

@@ -1,7 +1,7 @@
 //! Finds a run that is the user's so far, and ends differently. A lock's holder can see nothing wrong yet: the pause
 //! that lets its lease run out is still to come.
 
-use faultline_arenas::ledger::Payment;
+use faultline_arenas::ledger::{Law, Payment};
 use faultline_arenas::weakness::{SpotFault, Weakness};
 
 use super::{Alike, Change, OtherRun};
@@ -38,7 +38,7 @@ impl Alike {
         other.seek(now);
         own.seek(now);
         let change = if fault.is_some() { Change::Joined } else { Change::TakenAway };
-        self.others.push(OtherRun { run: other, change, fault, difference: None });
+        self.others.push(OtherRun { run: other, change, fault, difference: None, missing: None });
         (self.own, self.fault) = (own, later.first().map(|fault| fault.step).or(self.fault));
         true
     }
@@ -81,7 +81,7 @@ impl Alike {
             if !parts_later(own, &other, now) {
                 continue;
             }
-            if other.first_damage(other.len()).is_some_and(|(law, _)| !law.is_of_the_end) {
+            if damage_on_the_way(&other).is_some() {
                 return Some((other, spot.after + 1));
             }
             harmless.get_or_insert((other, spot.after + 1));
@@ -95,10 +95,16 @@ fn parts_later(own: &Timeline, other: &Timeline, now: usize) -> bool {
     other.branch().log().get(..now) == own.branch().log().get(..now) && end(other) != end(own)
 }
 
-/// Sums up how a finished run has ended: each payment's outcome and count, and the law whose breach harms a customer.
+/// Sums up how a finished run has ended: by its damage, where its figure stops, or else by its payments.
 fn end(run: &Timeline) -> impl PartialEq + use<> {
     let outcome =
         |payment| ((run.setup().entry.arena.outcome)(payment).text, Payment::times(payment));
     let payments = Vec::from_iter(run.index().score().books.payments.iter().map(outcome));
-    (payments, run.first_damage(run.len()).map(|(law, _)| law.name))
+    let law = run.first_damage(run.len()).map(|(law, _)| law.name);
+    (law, damage_on_the_way(run).is_none().then_some(payments))
+}
+
+/// Finds the law that a finished run breaks before its end, with harm to a customer.
+pub(crate) fn damage_on_the_way(run: &Timeline) -> Option<Law> {
+    run.first_damage(run.len()).map(|(law, _)| law).filter(|law| !law.is_of_the_end)
 }

@@ -26,7 +26,7 @@ pub(crate) enum Fact {
     Credited(PaymentId),
     /// How often any other payment has been made. It is about no node.
     Made(PaymentId),
-    /// A node's decision on a transfer: 1 to commit, and -1 to abort.
+    /// A coordinator's decision on a transfer: 1 to commit, and -1 to abort. What a bank has decided shows in its books.
     Decided(PaymentId),
     /// Whether a node holds the lock.
     Holds,
@@ -115,7 +115,7 @@ impl Facts {
             }
         }
         facts.answers.retain(|(.., answer)| *answer != 0);
-        for event in decisions {
+        for event in decisions.filter(|event| world.role(event.node) != Some(Role::Bank)) {
             let transfer = PaymentId(event.number("transfer").unwrap_or(0) as u32);
             *facts.answer(Fact::Decided(transfer), event.node) =
                 if *event.verb == COMMITS { 1 } else { -1 };

@@ -7,7 +7,7 @@
 //! are played, so a `Probe` keeps no records, and only those that are offered become timelines. A search that finds
 //! none proves nothing: other faults, or more of them, may look alike too.
 
-mod ending;
+pub(crate) mod ending;
 pub(crate) mod facts;
 mod inputs;
 mod probe;
@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use faultline_arenas::Role;
-use faultline_arenas::simulation::Health;
+use faultline_arenas::simulation::{Health, StepRecord};
 use faultline_kernel::{Action, Delivery, NodeId, Protocol, Span};
 
 use crate::run::partition::Partition;
@@ -51,6 +51,8 @@ pub struct OtherRun {
     pub(crate) fault: Option<usize>,
     /// The fact in which it differs most, or `None` if it only ends differently.
     pub(crate) difference: Option<Difference>,
+    /// In a run that is ruled out, the machine's step that would have come before its latest one.
+    pub(crate) missing: Option<StepRecord>,
 }
 
 /// The result of a search for runs that look alike.
@@ -61,6 +63,8 @@ pub struct Alike {
     pub others: Vec<OtherRun>,
     /// The step of the user's fault that the other runs vary.
     pub(crate) fault: Option<usize>,
+    /// Whether a fault of the user was taken away or replaced.
+    pub(crate) varies_a_fault: bool,
     /// The number of runs that were tried.
     pub tried: usize,
     /// The first step after which faults were tried.
@@ -93,6 +97,7 @@ impl Alike {
             machine,
             others: Vec::new(),
             fault: varied.or(faults.last()).map(|fault| fault.step),
+            varies_a_fault: varied.is_some(),
             tried: 0,
             first_tried: 0,
             probes: Vec::new(),
@@ -124,6 +129,7 @@ impl Alike {
                     fault: (survivor.change != Change::TakenAway)
                         .then_some(survivor.shared.len() + 1),
                     difference: Some(lead),
+                    missing: None,
                 });
                 shown.extend(survivor.differences);
                 alike.probes.push(survivor.probe);
@@ -142,9 +148,14 @@ impl Alike {
         let mut alike = Alike::find(&before, machine);
         let inputs = Inputs::of(run, machine);
         let mut probes = std::mem::take(&mut alike.probes).into_iter();
-        alike.others.retain(|other| {
+        alike.others.retain_mut(|other| {
             let anew = || Probe::new(&Rc::new(Origin::of(&other.run, None)));
-            !probes.next().unwrap_or_else(anew).catch_up(&inputs)
+            let mut probe = probes.next().unwrap_or_else(anew);
+            if probe.catch_up(&inputs) {
+                return false;
+            }
+            other.missing = probe.early_input(&inputs);
+            true
         });
         Some(alike)
     }

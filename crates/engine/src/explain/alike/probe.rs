@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use faultline_arenas::event::Happening;
-use faultline_arenas::simulation::{Event, Health, Simulation};
+use faultline_arenas::simulation::{Event, Health, Simulation, StepRecord};
 use faultline_kernel::{Action, InFlight, NodeId, Seed, Span, Step};
 
 use super::facts::Facts;
@@ -211,6 +211,26 @@ impl Probe {
         }
         self.hand_steps = hand_steps;
         self.take(entry, inputs).map_or(Progress::Noticed, |()| Progress::Stepped)
+    }
+
+    /// Returns the record of the next step, if that gives the machine an input while it has got none in the user's run.
+    pub(super) fn early_input(&self, inputs: &Inputs) -> Option<StepRecord> {
+        let (entry, _) = self.next(inputs)?;
+        let (node, _) = Input::of(self.world.world(), entry.step.action)?;
+        let time = self.now + entry.step.wait;
+        let is_early =
+            inputs.own().get(self.passed[inputs.machine.index()]).is_none_or(|expected| {
+                time <= expected.time + inputs.slack
+                    && (!inputs.are_close(time, expected.time)
+                        || !matches!(expected.input, Input::Message(..)))
+            });
+        if node != inputs.machine || !is_early {
+            return None;
+        }
+        self.world
+            .clone()
+            .apply(&entry.step, &mut self.origin.setup.seed.rng(self.draw as u64))
+            .ok()
     }
 
     /// Chooses the next step as a timeline would, with the user's manual steps at their times. Also returns how many of

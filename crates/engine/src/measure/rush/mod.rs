@@ -19,6 +19,7 @@ use faultline_arenas::settings::Value;
 use faultline_kernel::{NodeId, Seed, Span};
 
 use crate::catalog::{self, Entry, Setup};
+use crate::own_names::OwnNames;
 use crate::script::{Change, changed};
 
 pub use counts::{Counter, Counts};
@@ -64,6 +65,10 @@ impl RushHour {
 
     pub fn setup(&self) -> &Setup {
         &self.setup
+    }
+
+    pub fn rename(&mut self, names: OwnNames) {
+        self.setup.names = names;
     }
 
     /// Changes the settings of both rows, and keeps dials and faults.

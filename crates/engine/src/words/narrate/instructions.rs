@@ -75,19 +75,13 @@ pub fn interference(lang: Lang, run: &Timeline, it: &Interference) -> String {
                 (Text::new("partition {}", "分区 {}"), vec![groups(lang, &names, &partition)])
             }
             _ if changed_link(first).is_some() => {
-                let links = it.instructions.iter().filter_map(changed_link);
-                let wire = |(from, to)| match links.clone().any(|it| it == (to, from)) {
-                    true => (from < to)
-                        .then(|| format!("{} ↔ {}", name(&names, from), name(&names, to))),
-                    false => Some(format!("{} → {}", name(&names, from), name(&names, to))),
-                };
                 let text = match (first.slow(), it.is_repair()) {
                     (None, true) => Text::new("reconnect {}", "接通 {}"),
                     (None, false) => Text::new("cut {}", "切断 {}"),
                     (Some(_), true) => Text::new("speed up {}", "恢复速度 {}"),
                     (Some(_), false) => Text::new("slow {}", "减速 {}"),
                 };
-                (text, vec![list(lang, &links.clone().filter_map(wire).collect::<Vec<_>>())])
+                (text, vec![changed_links(lang, &names, it)])
             }
             (Instruction::Fire { node, timer }, _) if asks_again(timer) => {
                 (Text::new("{} asks again", "{} 重试"), vec![name(&names, *node)])
@@ -141,6 +135,16 @@ pub fn omission(lang: Lang, first: &Timeline, omission: &Omission) -> String {
 fn statement(run: &Timeline, turn: &Interference, node: NodeId) -> Option<&'static str> {
     let Source::Hand(steps, _) = &turn.source else { return None };
     run.branch().world(steps.start - 1).card(node)?.code()?.keyword()
+}
+
+/// Lists the links that an interference cuts, slows or repairs: `worker-a ↔ redis and worker-a → bank`.
+pub(super) fn changed_links(lang: Lang, names: &[String], made: &Interference) -> String {
+    let links = made.instructions.iter().filter_map(changed_link);
+    let wire = |(from, to)| match links.clone().any(|link| link == (to, from)) {
+        true => (from < to).then(|| format!("{} ↔ {}", name(names, from), name(names, to))),
+        false => Some(format!("{} → {}", name(names, from), name(names, to))),
+    };
+    list(lang, &Vec::from_iter(links.clone().filter_map(wire)))
 }
 
 fn changed_link(instruction: &Instruction) -> Option<(NodeId, NodeId)> {

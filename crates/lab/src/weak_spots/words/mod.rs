@@ -426,7 +426,7 @@ pub fn subject(lang: Lang, setup: &Setup) -> String {
     [vec![title], differences(lang, setup, &Setup::of(setup.entry))].concat().join(" · ")
 }
 
-pub(crate) fn differences(lang: Lang, setup: &Setup, other: &Setup) -> Vec<String> {
+pub fn differences(lang: Lang, setup: &Setup, other: &Setup) -> Vec<String> {
     if !std::ptr::eq(setup.entry, other.entry) {
         return vec![narrate::protocol_title(lang, setup.entry.arena, setup.entry.id).into()];
     }

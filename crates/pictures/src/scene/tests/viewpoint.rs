@@ -37,11 +37,14 @@ fn pair(start: &str, faults: [&str; 2], name: &str, nth: usize, goes_on: bool) -
     });
     for (width, lang) in WIDTHS.into_iter().flat_map(|width| [(width, Lang::En), (width, Lang::Zh)])
     {
-        let figures = Viewpoint::of(&runs, node, width, lang);
+        let figures = Viewpoint::of(&runs, node, (width, 0.0), lang);
         assert_eq!(own_lane(&figures, 0, node), own_lane(&figures, 1, node), "{width}");
         assert_eq!(flaw(&figures), None, "{width}");
     }
-    Viewpoint::of(&runs, node, WIDTHS[0], Lang::En)
+    let [low, high] =
+        [0.0, 400.0].map(|height| Viewpoint::of(&runs, node, (WIDTHS[1], height), Lang::En));
+    assert!(high.scenes[0].frame.lane > low.scenes[0].frame.lane && flaw(&high).is_none());
+    Viewpoint::of(&runs, node, (WIDTHS[0], 0.0), Lang::En)
 }
 
 /// Lists all that a figure draws on the machine's lane before “now”.
@@ -143,7 +146,7 @@ fn no_two_labels_touch_for_any_machine_of_any_lesson() {
             let runs = [AlikeRun::new(&run, now, goes_on), AlikeRun::new(&run, now, false)];
             for node in run.world().world().node_ids() {
                 for (width, lang) in [(WIDTHS[0], Lang::Zh), (WIDTHS[2], Lang::En)] {
-                    let figures = Viewpoint::of(&runs, node, width, lang);
+                    let figures = Viewpoint::of(&runs, node, (width, 0.0), lang);
                     let differs = own_lane(&figures, 0, node) != own_lane(&figures, 1, node);
                     let flaw = flaw(&figures).or(differs.then(|| "the lanes differ".into()));
                     flaws.extend(flaw.map(|flaw| {

@@ -16,7 +16,6 @@ use yew::prelude::*;
 use super::spot_name::spot_name;
 use crate::player::cx::PageCx;
 use crate::player::free_play::last_decisive_step;
-use crate::player::free_play::moves::seek_result;
 use crate::player::panel::Coverage;
 use crate::player::{Player, PlayerMessage};
 
@@ -48,6 +47,12 @@ pub(super) struct EarlierMoment {
 pub struct MovedFault {
     branch: BranchId,
     note: [String; Lang::ALL.len()],
+}
+
+impl MovedFault {
+    pub(crate) fn new(branch: BranchId, note: [String; Lang::ALL.len()]) -> Rc<MovedFault> {
+        Rc::new(MovedFault { branch, note })
+    }
 }
 
 impl EarlierMoment {
@@ -131,7 +136,7 @@ impl EarlierMoment {
             let values = [narrate::phrase(lang, &name), spot_name(lang, &baseline.run, spot)];
             fill(text.say(lang), &values)
         });
-        Some(Rc::new(MovedFault { branch, note }))
+        Some(MovedFault::new(branch, note))
     }
 }
 
@@ -158,10 +163,9 @@ fn fault_on_machine(
 }
 
 impl Player {
-    /// Tells whether a late fault goes back: in free play that has an end, and in a film of the first screen.
+    /// Tells whether a late fault goes back: in free play that has an end.
     pub(super) fn moves_late_faults(&self, cx: &PageCx) -> bool {
         self.has_tray(cx) && self.run(cx).is_free() && !self.run(cx).is_endless()
-            || self.film(cx).is_some()
     }
 
     /// Makes the fault that the user has chosen in a menu.
@@ -194,21 +198,9 @@ impl Player {
             EarlierMoment::begin(&baseline, fault, Spot::new(here, node.0, SpotTarget::Lane))?;
         search.go_on(&baseline, usize::MAX);
         let (spot, _) = search.choice()?;
-        if self.run(cx).is_free() {
-            let run = baseline.struck(fault, spot)?;
-            let lapses = baseline.lapses(&run, Some(spot.after + 1));
-            self.watch_from(cx, run, spot.after, lapses);
-        } else {
-            // A film keeps its own run, so the fault gets a branch.
-            let still = cx.window.reduces_motion;
-            self.change(cx, |run| {
-                run.seek(spot.after);
-                baseline.inject(fault, spot, run);
-                run.play_out_within(MOST_PLAYED);
-                if still { seek_result(run) } else { run.seek(spot.after) }
-            });
-            self.set_playing(!still);
-        }
+        let run = baseline.struck(fault, spot)?;
+        let lapses = baseline.lapses(&run, Some(spot.after + 1));
+        self.watch_from(cx, run, spot.after, lapses);
         let branch = self.run(cx).look().current();
         self.run_mut(cx).moved_fault = search.note(&baseline, branch);
         Some(())
@@ -219,9 +211,7 @@ impl Player {
 pub fn moved_fault_note(player: &Player, cx: &PageCx) -> Html {
     let run = player.run(cx);
     let is_shown = |moved: &&MovedFault| {
-        moved.branch == run.look().current()
-            && player.cover() < Coverage::Picture
-            && (player.run(cx).is_free() || player.film(cx).is_some())
+        moved.branch == run.look().current() && player.cover() < Coverage::Picture && run.is_free()
     };
     let note = run
         .moved_fault

@@ -120,6 +120,9 @@ impl Player {
         instructions: &[Instruction],
         lasts: Option<Span>,
     ) {
+        if self.make_first_fault(cx, instructions, lasts).is_some() {
+            return;
+        }
         let mut wait = self.wait_for_fault(cx);
         let mut give = |run: &mut Timeline, it| run.give(std::mem::take(&mut wait), it, lasts);
         self.by_hand(cx, |run| instructions.iter().try_for_each(|it| give(run, it)));

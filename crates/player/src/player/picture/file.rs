@@ -33,7 +33,13 @@ pub fn of(timeline: Timeline, lang: Lang) -> String {
 }
 
 pub fn of_weak_spots(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> String {
-    drawn(crate::player::spots::poster::poster(plan, map, lang))
+    let subject = faultline_lab::weak_spots::words::subject(lang, plan.baseline.run.setup());
+    drawn(crate::player::spots::poster::poster(
+        plan,
+        map,
+        (&subject, &Vec::from_iter(0..plan.fixes.len())),
+        lang,
+    ))
 }
 
 pub fn of_explanation(run: &Timeline, explanation: Explanation, lang: Lang) -> String {

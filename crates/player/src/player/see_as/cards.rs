@@ -19,6 +19,8 @@ const OPEN: Text = Text::new("Open this run", "打开这次运行");
 
 /// A card's width until it is measured.
 const FIRST_WIDTH: i32 = 1_000;
+/// The height of a card's caption and margin, with room for its third line.
+const CAPTION: i32 = 76;
 
 #[derive(Properties)]
 pub(crate) struct AlikeCardsProps {
@@ -53,13 +55,19 @@ impl<T> PartialEq for Same<T> {
 pub(crate) fn AlikeCards(props: &AlikeCardsProps) -> Html {
     let (report, lang, first) = (&props.report, props.lang, use_node_ref());
     let (width, _) = use_size(&first, (FIRST_WIDTH, 0));
+    // Only a screen that the cards have to themselves gives the ruler a size.
+    let ruler = use_node_ref();
+    let (all_wide, all_high) = use_size(&ruler, (0, 0));
+    let columns = (all_wide / width.max(1)).max(1) as usize;
+    let height = all_high / (1 + report.others.len()).div_ceil(columns) as i32 - CAPTION;
     let asked =
         (Same(Rc::clone(&props.run)), props.step, report.others.clone(), report.differs_later);
     let runs =
         use_memo(asked, |(run, step, others, goes_on)| replayed(&run.0, *step, others, *goes_on));
-    let figures = use_memo((Same(runs), props.node, width, lang), |(runs, node, width, lang)| {
-        Viewpoint::of(&runs.0, *node, f64::from(*width), *lang)
-    });
+    let figures =
+        use_memo((Same(runs), props.node, [width, height], lang), |(runs, node, size, lang)| {
+            Viewpoint::of(&runs.0, *node, size.map(f64::from).into(), *lang)
+        });
     let captions =
         [&report.own].into_iter().chain(report.others.iter().map(|other| &other.caption));
     let card = |(nth, (Caption { fault, fact }, scene)): (usize, (&Caption, &Rc<Scene>))| {
@@ -79,7 +87,12 @@ pub(crate) fn AlikeCards(props: &AlikeCardsProps) -> Html {
             </section>
         }
     };
-    html! { <div class="alike-cards">{ for captions.zip(&figures.scenes).enumerate().map(card) }</div> }
+    html! {
+        <div class="alike-cards">
+            <>{ for captions.zip(&figures.scenes).enumerate().map(card) }</>
+            <i ref={ruler} />
+        </div>
+    }
 }
 
 /// Plays the other runs, and lists them after the user's.

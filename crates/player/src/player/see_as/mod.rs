@@ -152,6 +152,7 @@ impl Player {
                 self.stop_playing(cx);
                 self.close_menu();
                 self.make_way(cx);
+                self.close_panels(cx, &|panel| panel.cover() == Coverage::Picture);
                 self.open_see_as(cx, node, Mode::Asked);
             }
             (SeeAsMessage::OpenRun(nth), Some(left)) => self.open_alike_run(cx, left, nth),

@@ -1,6 +1,7 @@
 //! Draws See as: the column of what the machine has seen, and the words around the cards of the runs.
 
 use faultline_arenas::simulation::Health;
+use faultline_engine::Timeline;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::NodeId;
@@ -22,6 +23,7 @@ use crate::widgets::named::unbroken;
 use crate::widgets::prose::with_code;
 
 pub const HAS_SEEN: Text = Text::new("What {} has seen", "{} 看到了什么");
+const SEE_AS: Text = Text::new("See as", "切换视角");
 const NOTHING_YET: Text = Text::new("Nothing yet.", "还什么都没看到。");
 const EARLIER: Text = Text::new("{} earlier steps", "此前还有 {} 步");
 const CLOSE: Text = Text::new("See everything again", "回到全局视角");
@@ -30,10 +32,14 @@ const RULED_OUT: Text = Text::new("Just ruled out", "刚刚排除的运行");
 pub const ALIKE: [Text; 2] = [
     Text::new("{} cannot tell these runs apart.", "{} 分不清这几次运行。"),
     Text::new(
-        "Its lane is the same in each, so whatever it does now, it does in each. Step on to see what it learns.",
-        "它的泳道完全相同，所以不管它现在怎么做，在每次运行里都会这么做。继续往下走，看它还能得知什么。",
+        "Its lane is the same in each, so whatever it does now, it does in each.",
+        "它的泳道完全相同，所以不管它现在怎么做，在每次运行里都会这么做。",
     ),
 ];
+const LEARNS_MORE: Text =
+    Text::new(" Step on to see what it learns.", "继续往下走，看它还能得知什么。");
+const LEARNS_NO_MORE: Text =
+    Text::new(" Nothing more reaches it in this run.", "这次运行里，它不会再收到任何消息。");
 const DIFFERS_LATER: [Text; 2] = [
     Text::new("{} cannot tell how this will end.", "{} 无法知道结局会怎样。"),
     Text::new(
@@ -79,6 +85,19 @@ impl SeeAs {
         }
     }
 
+    /// Returns the line below the heading.
+    pub fn subtitle(&self, lang: Lang) -> String {
+        let [_, line] = self.heading();
+        let Answer { run, step, .. } = &self.answer;
+        let is_last = || {
+            !(step + 1..=run.len()).any(|later| narrate::is_seen_by(run, self.node, later))
+                && run.until(run.len()).next_in().is_none()
+        };
+        let onward =
+            (line == ALIKE[1]).then(|| if is_last() { LEARNS_NO_MORE } else { LEARNS_MORE });
+        [line].into_iter().chain(onward).map(|text| text.say(lang)).collect()
+    }
+
     pub(crate) fn title(&self, lang: Lang) -> String {
         let name = &narrate::spoken_names(lang, self.answer.run.world())[self.node.index()];
         narrate::capitalised(fill(self.heading()[0].say(lang), &[name]))
@@ -94,6 +113,20 @@ impl SeeAs {
             Mode::Alike if has_arrived() && !self.answer.report.others.is_empty() => Some("alike"),
             Mode::Alike | Mode::Dismissed => None,
         }
+    }
+}
+
+/// Draws a button for each of `nodes` that opens See as.
+pub(crate) fn ways_in(run: &Timeline, nodes: &[NodeId], lang: Lang) -> Html {
+    let (names, machines) = (narrate::shown_names(lang, run.world()), run.world().machines());
+    let inside = nodes.iter().filter(|node| !machines[node.index()].is_outside());
+    html! {
+        <span class="see-as-ways" role="group" aria-label={SEE_AS.say(lang)}>
+            <b>{ SEE_AS.say(lang) }</b>
+            for node in inside {
+                <button type="button" class="link" onclick={on_click(SeeAsMessage::Open(*node))}>{ &names[node.index()] }</button>
+            }
+        </span>
     }
 }
 
@@ -128,7 +161,7 @@ fn runs(see_as: &SeeAs, lang: Lang) -> Html {
         <div class="alike-runs" aria-busy={see_as.is_waiting().then_some("true")}>
             <header>
                 <Title text={see_as.title(lang)} takes_focus={see_as.mode == Mode::Asked} />
-                <p>{ see_as.heading()[1].say(lang) }</p>
+                <p>{ see_as.subtitle(lang) }</p>
                 <button type="button" onclick={on_click(SeeAsMessage::Close)}>{ CLOSE.say(lang) }{ icon(Icon::Close) }</button>
             </header>
             <AlikeCards {run} {step} {lang} node={see_as.node} report={report.clone()} {on_open} />

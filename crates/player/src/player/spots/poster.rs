@@ -31,13 +31,16 @@ fn text(class: &'static str, (x, y): (f64, f64), text: &str) -> Html {
     html! { <text {class} x={px(x)} y={px(y)}>{ text }</text> }
 }
 
-pub(crate) fn poster(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> Html {
+/// Draws the map under the name of its `subject`, with the `fixes` of these indices.
+pub(crate) fn poster(
+    plan: &SpotPlan,
+    map: &SpotMap,
+    (subject, fixes): (&str, &[usize]),
+    lang: Lang,
+) -> Html {
     let (mut rows, question) = (PosterRows::default(), words::question(lang, plan.fault));
     rows.add(38.0, text("spot-title", (MARGIN, 30.0), &question));
-    rows.add(
-        26.0,
-        text("diagram-time", (MARGIN, 12.0), &words::subject(lang, plan.baseline.run.setup())),
-    );
+    rows.add(26.0, text("diagram-time", (MARGIN, 12.0), subject));
     let mut x = MARGIN;
     for (sign, name) in drawing::legend(plan.fault) {
         rows.add(0.0, html! { <g transform={shift(x, 0.0)}>{ sign }{ text("", (SWATCH + 6.0, 12.0), name.say(lang)) }</g> });
@@ -49,12 +52,12 @@ pub(crate) fn poster(plan: &SpotPlan, map: &SpotMap, lang: Lang) -> Html {
     rows.add(20.0, text("spot-strong", (MARGIN, 12.0), &words::finding(lang, plan, map)));
     rows.add(20.0, text("diagram-time", (MARGIN, 12.0), &words::premise(lang, plan)));
     if let Some(victims) = words::victims(lang, plan, map)
-        && !plan.fixes.is_empty()
+        && !fixes.is_empty()
     {
         rows.add(0.0, text("spot-title", (MARGIN, 20.0), words::fixes_question(plan).say(lang)));
         rows.add(32.0, text("diagram-time", (LINE.0, 20.0), &victims));
     }
-    for nth in 0..plan.fixes.len() {
+    for &nth in fixes {
         let Some(MapRow { effect: Some(effect), verdict, .. }) = map.rows.get(nth + 1) else {
             break;
         };

@@ -133,7 +133,7 @@ pub(super) fn run_before(player: &Player, cx: &PageCx) -> Option<(Text, RivalScr
 fn rows_of_runs(player: &Player, cx: &PageCx) -> Vec<RivalRow> {
     let mut rows = Vec::new();
     for (at, run) in cx.runs.iter() {
-        let mut title = say::run_title(cx.lang(), rows.len(), &run.look());
+        let mut title = say::run_title(cx.lang(), rows.len(), run);
         let mut script = RivalScript::Begun(scripts::whole(&run.look()));
         if let Some(lesson_state) = run.lesson_state() {
             let lesson = lesson_state.lesson();

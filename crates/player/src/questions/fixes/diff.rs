@@ -51,7 +51,12 @@ pub fn CodeDiff(DiffProps { change: (old, new), besides, rivals }: &DiffProps) -
         _ => None,
     };
     for role in whole.as_ref().unwrap_or(&diff.roles) {
-        rows.extend(role.title.iter().map(|title| heading(&phrase(lang, title))));
+        // A folded diff has only the added lines.
+        let class =
+            role.rows.iter().all(|(edit, _)| *edit != Edit::Added).then_some("of-old-lines");
+        rows.extend(
+            role.title.iter().map(|title| html! { <small {class}>{ phrase(lang, title) }</small> }),
+        );
         rows.push(lines(role.rows.iter().map(|(edit, line)| (*edit, line.text(lang))).collect()));
     }
     rows.extend(besides.clone().map(|line| lines(vec![(Edit::Added, line)])));

@@ -9,7 +9,7 @@ pub mod view;
 
 use std::rc::Rc;
 
-use faultline_engine::catalog::{Entry, Setup};
+use faultline_engine::catalog::Setup;
 use faultline_engine::script::Fix;
 use faultline_engine::script::fix_it::Expected;
 use faultline_engine::{Script, replay};
@@ -42,8 +42,8 @@ pub enum FixesMessage {
     Retry,
 }
 
-/// The fixes of the mistake that Why? named last. They outlast Why?, so that a fix that was applied gets its verdict, and
-/// Undo finds them again.
+/// The fixes of the mistake that Why? named last. They outlast Why?, so that the note on an applied fix gets its verdict,
+/// and Undo finds them again.
 #[derive(Clone, Default)]
 struct WhyFixes {
     list: Option<Rc<FixList>>,
@@ -63,10 +63,8 @@ struct WayBack {
     asked_as: (Option<Job>, usize),
     /// The setup of the run that it led to.
     setup: Setup,
-    /// The fix as it was applied, if it was.
-    applied: Option<AppliedFix>,
-    /// The protocol of the draft in which that was done.
-    draft: Option<&'static Entry>,
+    /// Whether the fix was applied, and not only watched.
+    is_applied: bool,
 }
 
 #[derive(Clone, PartialEq)]
@@ -143,13 +141,6 @@ impl ListedFix {
         self.verdict.as_ref().map_or(FixStanding::Undecided, FixVerdict::standing)
     }
 
-    /// Tells whether the fix is known, or else expected, to end its mistake.
-    fn works(&self) -> bool {
-        self.verdict
-            .as_ref()
-            .map_or(self.fix.expected.is_some() && !self.is_wrong(), FixVerdict::ends_mistake)
-    }
-
     /// Tells whether the fix is known, or else expected, to be wrong.
     fn is_wrong(&self) -> bool {
         match &self.verdict {
@@ -180,11 +171,8 @@ pub(crate) fn renew_fixes(player: &mut Player, cx: &mut PageCx) {
         (mistake, player.run(cx).look().setup().clone(), unfound)
     });
     let fixes = player.panel::<WhyFixes>().unwrap_or_default();
-    let is_awaited = || {
-        way_back_to_why(player, cx)
-            .or(fixes.way_back.clone().filter(|back| back.applied.is_some()))
-            .is_some_and(|back| back.listed.verdict.is_none())
-    };
+    let is_awaited =
+        || way_back_to_why(player, cx).is_some_and(|back| back.listed.verdict.is_none());
     let is_kept = match (&fixes.list, &wanted) {
         (Some(list), Some((mistake, setup, unfound))) => {
             (list.mistake, &list.setup, &list.unfound) == (mistake.id, setup, unfound)
@@ -251,11 +239,11 @@ fn leave_why_for(
         change: SetupChange::of_fix(&listed.fix, &list.setup, &setup),
         from: list.setup.clone(),
         to: setup.clone(),
-        works: listed.works(),
+        works: listed.verdict.as_ref().map(FixVerdict::ends_mistake),
     });
     let (entry, draft) =
         (run.earlier.last().cloned(), run.draft.as_ref().map(|draft| draft.setup.entry));
-    if let Some((draft, applied)) = draft.zip(applied.clone()) {
+    if let Some((draft, applied)) = draft.zip(applied) {
         cx.queue(Effect::Draft(draft, Box::new(FixEvent::Applied(applied))));
     }
     if let Some(fixes) = player.panel_mut::<WhyFixes>() {
@@ -266,8 +254,7 @@ fn leave_why_for(
             listed,
             asked_as: (list.job, nth),
             setup,
-            applied,
-            draft,
+            is_applied: watched.is_none(),
         });
     }
 }
@@ -308,7 +295,7 @@ pub fn fix_in_run(player: &Player, cx: &PageCx) -> Option<(String, Option<FixVer
 
 /// Returns the index of the fix that the last change has applied.
 pub fn just_applied_fix(player: &Player, cx: &PageCx) -> Option<usize> {
-    way_back_to_why(player, cx).filter(|back| back.applied.is_some()).map(|back| back.asked_as.1)
+    way_back_to_why(player, cx).filter(|back| back.is_applied).map(|back| back.asked_as.1)
 }
 
 pub fn has_just_applied_fix(player: &Player, cx: &PageCx) -> bool {
@@ -317,8 +304,7 @@ pub fn has_just_applied_fix(player: &Player, cx: &PageCx) -> bool {
 
 /// Tells whether the last change has applied a fix that is not known, or expected, to be wrong.
 pub fn has_just_applied_working_fix(player: &Player, cx: &PageCx) -> bool {
-    way_back_to_why(player, cx)
-        .is_some_and(|back| back.applied.is_some() && !back.listed.is_wrong())
+    way_back_to_why(player, cx).is_some_and(|back| back.is_applied && !back.listed.is_wrong())
 }
 
 /// Tells whether Undo would lead to the explanation with this link.
@@ -347,7 +333,7 @@ impl Panel for WhyFixes {
         self.list.as_ref().filter(|list| list.is_pending())?.job
     }
 
-    fn receive(&self, player: &mut Player, cx: &mut PageCx, news: WorkerNews) {
+    fn receive(&self, player: &mut Player, _: &mut PageCx, news: WorkerNews) {
         let (Some(job), None | Some(FromWorker::Fixes(_))) = (self.job(), news) else { return };
         let Some(WhyFixes { list: Some(list), way_back }) = player.panel_mut() else { return };
         let list = Rc::make_mut(list);
@@ -361,10 +347,6 @@ impl Panel for WhyFixes {
             way_back.as_mut().filter(|back| back.asked_as == (Some(job), report.nth))
         {
             back.listed.verdict = Some(verdict.clone());
-            if let Some((draft, applied)) = back.draft.zip(back.applied.clone()) {
-                let judged = FixEvent::Judged(AppliedFix { works: back.listed.works(), ..applied });
-                cx.queue(Effect::Draft(draft, Box::new(judged)));
-            }
         }
         if let Some(listed) = list.fixes.get_mut(report.nth) {
             listed.verdict = Some(verdict);

@@ -9,7 +9,6 @@ use faultline_engine::words::{Lang, Text, narrate};
 use faultline_lab::Shown;
 use faultline_lab::rivals::RunOutcome;
 use faultline_lab::run_text::RunTextAsk;
-use faultline_lab::weak_spots::words::subject;
 use faultline_lessons::{LessonState, chapters};
 use yew::prelude::*;
 
@@ -109,7 +108,7 @@ pub fn SharePanel(props: &BoardProps) -> Html {
             Export::Picture(format, "timeline", titled(props, timeline))
         }
         RunExport::Mermaid => Export::Mermaid(mermaid_ask(props)),
-        RunExport::Film => Export::Film(props.run.clone(), title(props)),
+        RunExport::Film => Export::Film(props.run.clone().into(), title(props)),
         RunExport::Embed(query) => {
             Export::Embed(shortest.clone(), format!("{query}&lang={}", lang.short()))
         }
@@ -150,7 +149,7 @@ pub fn picture_sharing(lang: Lang, title: Text, link: &ShareLink, exports: Html)
 /// Puts the run's title, settings and verdict above a drawing.
 fn titled(props: &BoardProps, drawing: Html) -> Html {
     let (run, title) = (props.run.look(), title(props));
-    let setup = subject(props.lang, run.setup());
+    let setup = props.run.subject(props.lang);
     let setup = setup.trim_start_matches(&title).trim_start_matches(" · ");
     html! { <><h1>{ title }</h1>{ heading(setup, &RunOutcome::of(props.lang, &run)) }{ drawing }</> }
 }

@@ -59,11 +59,12 @@ impl JobPanel {
 /// Creates a slot for a branch of the open run `at`, by default the current branch.
 pub fn slot(cx: &PageCx, at: RunId, branch: Option<BranchId>) -> Slot {
     let run = cx.runs[at].clone();
+    let title = say::run_title(cx.lang(), cx.runs.position(at).unwrap_or(0), &run);
     let (shown, branch) = run.survey(|timeline| {
         let (here, step) = (timeline.current(), timeline.position());
         timeline.switch(branch.unwrap_or(here));
         let shown = Shown {
-            title: say::branch_title(cx.lang(), cx.runs.position(at).unwrap_or(0), timeline),
+            title: say::branch_title(cx.lang(), title, timeline),
             script: scripts::whole(timeline),
             step: timeline.position() as u32,
         };

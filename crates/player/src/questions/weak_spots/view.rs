@@ -72,7 +72,7 @@ pub struct MapProps {
 #[component]
 pub fn WeakSpotsScreen(MapProps { shown, mode }: &MapProps) -> Html {
     let ShownMap { plan, map, lang, .. } = shown;
-    let (lang, subject) = (*lang, words::subject(*lang, plan.baseline.run.setup()));
+    let (lang, subject) = (*lang, shown.run.subject(*lang));
     let worst = map.harm(plan).map(drawing::tone);
     let pages = [
         (*plan.steps.start() > 1).then(|| shown.middle().saturating_sub(MOST_MAPPED)),
@@ -354,8 +354,18 @@ pub fn ShareMap(MapProps { shown, .. }: &MapProps) -> Html {
     if let ShareLink::Made(link) = &mut link {
         link.push_str(&shown.link_tail());
     }
-    let picture =
-        |format| Export::Picture(format, "weak-spots", poster(&shown.plan, &shown.map, lang));
+    let picture = |format| {
+        Export::Picture(
+            format,
+            "weak-spots",
+            poster(
+                &shown.plan,
+                &shown.map,
+                (&shown.run.subject(lang), &shown.listed_fixes()),
+                lang,
+            ),
+        )
+    };
     let exports = use_exports(lang, &PICTURES, &picture);
     picture_sharing(lang, LINK, &link, if shown.map.is_painted { exports } else { Html::default() })
 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_arenas::program::Language;
 use faultline_engine::words::Text;
 use faultline_engine::words::text::fill;
+use faultline_kernel::sorted;
 use faultline_lab::run_text::RunTextAsk;
 use faultline_pictures::explanation::NumberedSentence;
 use gloo::utils::{document, window};
@@ -16,6 +17,7 @@ use super::{OpenWhy, WhyMessage, long_run};
 use crate::base::route::Route;
 use crate::player::cx::PageCx;
 use crate::player::diagram::shapes::tone;
+use crate::player::see_as::view::ways_in;
 use crate::player::{Player, PlayerMessage};
 use crate::questions::fixes::view::way_to_fixes;
 use crate::widgets::context::{Link, on_click, sender};
@@ -171,6 +173,10 @@ fn WhySentences(WhyProps { why, position }: &WhyProps) -> Html {
         }
     };
     let other = if why.shows_all { SHOW_CAUSES } else { SHOW_ALL };
+    let mut involved =
+        Vec::from_iter(all.iter().filter_map(|sentence| run.index().node(sentence.step)));
+    sorted::sort(&mut involved);
+    involved.dedup();
     html! {
         <div class={classes!("why-words", why.is_recap.then_some("recap"))}>
             <ol>{ for (1..).zip(all).map(item) }</ol>
@@ -180,6 +186,7 @@ fn WhySentences(WhyProps { why, position }: &WhyProps) -> Html {
                     { fill(other.say(why.lang), &[why.last_step.to_string()]) }
                 </button>
             }
+            if !why.is_recap && !involved.is_empty() { { ways_in(&run, &involved, why.lang) } }
         </div>
     }
 }

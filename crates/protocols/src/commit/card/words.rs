@@ -111,8 +111,8 @@ pub(super) const ON_TIMEOUT: Switch = Switch {
             "decline",
             Text::new("never retry", "不重试"),
             Text::new(
-                "Alice is told that the payment has failed, although she may have been charged.",
-                "告诉 alice 付款失败，但她可能已经被扣款。",
+                "Alice is told that the payment has failed, although the charge may have gone through.",
+                "告诉 alice 付款失败，但可能已经扣了款。",
             ),
         ),
     ],

@@ -1,6 +1,4 @@
 run commit/saga-choreographed
-set order credit-first
-set funds 50
 at 0s submit transfer 7
 
 task Without an outbox, crash a bank before it tells the next: the transfer stays half done.

@@ -1,6 +1,4 @@
 run commit/saga
-set order credit-first
-set funds 50
 at 0s submit transfer 7
 
 task Let Bob spend the credit before it is compensated: he is overdrawn.

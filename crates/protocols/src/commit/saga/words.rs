@@ -26,8 +26,8 @@ pub(super) const ORDER: Switch = Switch {
             "debit-first",
             Text::new("take from alice", "先从 alice 扣款"),
             Text::new(
-                "If she cannot pay, nothing has happened yet.",
-                "如果她余额不足，什么都还没发生。",
+                "If the payer cannot pay, nothing has happened yet.",
+                "如果付款方余额不足，什么都还没发生。",
             ),
         ),
         mistake(
@@ -117,7 +117,7 @@ pub(super) const COMPENSATION: Switch = Switch {
             "in-reverse",
             Text::new("In reverse order", "按相反顺序"),
             Text::new(
-                "As in DTM. While bank-south is down, alice waits for her money.",
+                "As in DTM. While bank-south is down, alice waits for the money.",
                 "DTM 的做法。bank-south 不恢复，alice 就拿不回钱。",
             ),
         ),
@@ -153,7 +153,10 @@ pub(super) const CLOSED: Switch = Switch {
         choice(
             "alice",
             Text::new("Alice’s, after the debit", "alice 的，扣款之后"),
-            Text::new("Her bank would refuse a refund.", "如果要退款，她的银行会拒绝。"),
+            Text::new(
+                "The payer’s bank would refuse a refund.",
+                "如果要退款，付款方的银行会拒绝。",
+            ),
         ),
         choice(
             "both",

@@ -54,7 +54,7 @@ const TRANSFERS: Books = Books {
 const LEDGER: Books = Books { accounts: &[ENTRIES_OF_ALICE], wallets: "wallets", ..BALANCE };
 const REFUNDS: Books = Books {
     accounts: &[Sum { table: "refunds", filter: None, ..ENTRIES_OF_ALICE }],
-    premise: Some((Text::new("she had paid", "原付款"), "100.00")),
+    premise: Some((Text::new("paid before", "原付款"), "100.00")),
     ..LEDGER
 };
 const CHECKED: Books =

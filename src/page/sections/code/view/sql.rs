@@ -22,6 +22,11 @@ const SCHEDULE: Text = Text::new(
     "You are the scheduler: choose who runs the next statement.",
     "你来当调度器：选择由谁执行下一条语句。",
 );
+const NO_TURN: Text = Text::new(
+    "No statement can run at this step. Step forward.",
+    "这一步没有可执行的语句。请往后走一步。",
+);
+const ALL_RUN: Text = Text::new("No statement is left to run.", "没有可执行的语句了。");
 const CURES: Text = Text::new("The same order, with a cure", "同样的顺序，换一种写法");
 const SCHEDULER: Text = Text::new("Who runs the next statement", "由谁执行下一条语句");
 const TURN: Text = Text::new("▶ {}", "▶ {}");
@@ -67,12 +72,22 @@ pub(crate) fn actions(player: &Player, cx: &PageCx) -> Html {
     };
     let cures: Vec<Html> = cures.filter_map(cure).collect();
     let refusal = wallet::refusal(world).map(|refusal| grid::refusal(lang, refusal));
+    let invitation = match run
+        .world()
+        .nodes_as(Role::Worker)
+        .into_iter()
+        .any(|node| has_turn(run.world(), node))
+    {
+        true => SCHEDULE,
+        false if run.position() == run.len() && run.is_quiet() => ALL_RUN,
+        false => NO_TURN,
+    };
     html! {
         <div class="sql-actions">
             if let Some(trouble) = refusal.or_else(|| anomaly::in_world(lang, world)) {
                 <p class="trouble" role="status">{ trouble }</p>
             } else if cures.is_empty() {
-                <p class="gloss">{ SCHEDULE.say(lang) }</p>
+                <p class="gloss">{ invitation.say(lang) }</p>
             } else {
                 <h3 id="cures-title">{ CURES.say(lang) }</h3>
                 <div class="buttons-row" role="group" aria-labelledby="cures-title">{ for cures }</div>

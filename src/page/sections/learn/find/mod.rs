@@ -158,7 +158,15 @@ pub(crate) fn find_figure(typed: &str) -> Option<&'static str> {
 fn meant(typed: &str) -> Option<&'static str> {
     let products = queries::nearest().into_iter().flat_map(|it| it.names.split(", "));
     let names = products.chain(catalog::entries().flat_map(|(it, name)| [it.id, name.title.en]));
-    let all: Vec<_> = names.map(|name| (name.to_lowercase(), name)).collect();
-    let found = nearest(&typed.trim().to_lowercase(), all.iter().map(|(lower, _)| lower.as_str()))?;
+    let names = names.chain(glossary::all().iter().map(|term| term.name.en));
+    let (typed, mut all) = (
+        typed.trim().to_lowercase(),
+        Vec::from_iter(names.map(|name| (name.to_lowercase(), name))),
+    );
+    // A slip is seldom in the first letter, and of two equally near names the earlier one wins.
+    sorted::sort_by_key(&mut all, |(lower, _)| {
+        usize::from(lower.chars().next() != typed.chars().next())
+    });
+    let found = nearest(&typed, all.iter().map(|(lower, _)| lower.as_str()))?;
     all.iter().find(|(lower, _)| lower == found).map(|(_, name)| *name)
 }

@@ -16,7 +16,7 @@ pub(super) fn plain(text: &str) -> String {
 
 /// The words, and the Chinese characters, that say nothing about a subject.
 const STOP_WORDS: &str = "a an the i we our my us you it its is are was were be been do does did to of in on at for and \
-    or with that this how what why when which should can as by from has have had so but if s t";
+    or with that this how what why when which should can as by from has have had get gets got so but if s t";
 const PARTICLES: [char; 8] = ['的', '了', '吗', '呢', '怎', '什', '么', '何'];
 
 /// Calls `each` with those terms of a [`plain`] text that can rank it, and their places in it.

@@ -296,6 +296,8 @@ fn a_word_is_found_while_it_is_typed() {
 fn a_slip_of_the_pen_leads_to_the_name() {
     assert_eq!(find("redison", Lang::En).meant, Some("redisson"));
     assert_eq!(find("redlok", Lang::En).meant, Some("redlock"));
+    assert_eq!(find("dedlock", Lang::En).meant, Some("deadlock"));
+    assert!(find("got", Lang::En).lessons.is_empty());
     assert_eq!(find("no such thing", Lang::En).meant, None);
     assert!(find(" ", Lang::En).protocols.is_empty());
 }
@@ -428,4 +430,13 @@ fn levels_are_found_by_their_title_and_by_their_lesson() {
     assert!(ids("the refund that never came").contains(&"undo"));
     assert_eq!(ids("2PC"), ["two-phase"]);
     assert!(ids("Raft").is_empty() && ids("?").is_empty());
+}
+
+#[test]
+fn a_race_on_a_number_or_a_record_finds_its_lesson_and_an_order_that_we_lack_gets_a_warning() {
+    assert_all_lead_to(&[
+        ("two customers got the same invoice number", "the-sum-that-was-checked-twice"),
+        ("two admins edit one record", "how-transactions-work"),
+    ]);
+    assert!(find("Kafka delivers messages out of order", Lang::En).is_weak);
 }

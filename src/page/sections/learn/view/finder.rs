@@ -39,6 +39,10 @@ const NONE: Text = Text::new(
     "Nothing found. Try a symptom, or a name such as Redlock, 2PC or Kafka.",
     "没有找到。试试描述症状，或输入 Redlock、2PC、Kafka 这样的名字。",
 );
+const NO_QUERIES: Text = Text::new(
+    "The list of symptoms did not load, so only the lessons’ own words are searched.",
+    "症状列表加载失败，目前只搜索课程里的文字。",
+);
 const MEANT: Text = Text::new("Do you mean {}?", "你要找的是“{}”吗？");
 const BACK: Text = Text::new("Show all chapters", "显示全部章节");
 const PROTOCOLS: Text = Text::new("In the Playground", "演练场里的协议");
@@ -93,7 +97,10 @@ pub(crate) fn SearchField(
     SearchFieldProps { section, query, count, meant }: &SearchFieldProps,
 ) -> Html {
     let lang = use_lang();
-    use_effect_with(query.clone(), |_| load_queries());
+    let has_failed = use_state_eq(|| false);
+    use_effect_with((query.clone(), has_failed.setter()), |(_, has_failed)| {
+        load_queries(has_failed.clone())
+    });
     let is_map = *section == Section::Learn;
     let label = if is_map { LABEL } else { PROTOCOL_LABEL }.say(lang);
     let ask = sender(move |query| {
@@ -128,6 +135,7 @@ pub(crate) fn SearchField(
                         <button type="button" class="link" onclick={asks(name)}>{ fill(MEANT.say(lang), &[name]) }</button>
                     }
                     <button type="button" class="link" onclick={asks("")}>{ BACK.say(lang) }</button>
+                    if *has_failed { <span>{ NO_QUERIES.say(lang) }</span> }
                 }
             </p>
         </div>
@@ -135,15 +143,16 @@ pub(crate) fn SearchField(
 }
 
 /// Loads the example queries, and draws the results again. Until they come, the finder has only the lessons' own words.
-fn load_queries() {
+fn load_queries(has_failed: UseStateSetter<bool>) {
     thread_local!(static IS_LOADING: Cell<bool> = const { Cell::new(false) });
     if queries::are_loaded() || IS_LOADING.replace(true) {
         return;
     }
-    busy::spawn(async {
+    busy::spawn(async move {
         if fetch("queries.txt").await.is_ok_and(|file| queries::load(file.leak())) {
             send(PlayerMessage::Rest);
         }
+        has_failed.set(!queries::are_loaded());
         IS_LOADING.set(false);
     });
 }

@@ -175,6 +175,7 @@ impl RunScreen {
                     .iter()
                     .map(|fix| Bilingual::of(|lang| fix.title.say(lang).to_owned()))
                     .collect(),
+                names: fixes.iter().map(|fix| fix.name.clone()).collect(),
                 truth: (0..fixes.len())
                     .filter(|nth| is_known && works(&fixes[*nth]) == Some(true))
                     .collect(),

@@ -6,6 +6,7 @@
 
 pub(crate) mod ending;
 mod ending_view;
+mod judging;
 pub(crate) mod progress;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod story_tests;
@@ -27,6 +28,7 @@ use faultline_engine::{Script, Timeline, replay};
 use faultline_lessons::drafts::{DraftMistake, FirstDraft, with_all_fixes};
 use faultline_lessons::mistakes::diagnose_verdict;
 use faultline_pictures::explanation::{Culprit, Explanation};
+use faultline_player::base::jobs::WorkerNews;
 use faultline_player::base::notice::{Deleted, Notice};
 use faultline_player::base::route::Route;
 use faultline_player::base::section::Section;
@@ -44,6 +46,7 @@ use faultline_player::questions::why::{OpenWhy, asked_why, long_run, toggle_why}
 use super::{Playground, PlaygroundScreen};
 use crate::page::sections::{Screens, SectionCx};
 use ending::DraftEnding;
+use judging::DraftJudging;
 
 const TAKEN_BACK: Text = Text::new(
     "Your changes that fixed nothing hid this mistake, so they are taken back.",
@@ -95,7 +98,8 @@ pub(crate) struct OpenDraft {
     diagnosis: Option<Rc<RunDiagnosis>>,
     /// The key of the mistake whose hint was opened last.
     hinted: Option<&'static str>,
-    pub(super) ending: DraftEnding,
+    judging: DraftJudging,
+    ending: DraftEnding,
     shows_changes: bool,
 }
 
@@ -202,6 +206,7 @@ impl Playground {
                 brought,
                 diagnosis: None,
                 hinted: None,
+                judging: DraftJudging::default(),
                 ending: DraftEnding::default(),
                 shows_changes: false,
             }));
@@ -235,7 +240,36 @@ impl Playground {
     }
 }
 
+impl SectionCx {
+    /// Lets Undo take back the last fix of a released session that did not mark it.
+    pub(crate) fn mark_released_fixes(&mut self) {
+        for id in Vec::from_iter(self.runs.iter().map(|(id, _)| id)) {
+            let (run, drafts) = (&self.runs[id], &self.progress.drafts);
+            let Some(draft) = run.draft.clone().filter(|draft| drafts.has_undated_changes(draft))
+            else {
+                continue;
+            };
+            let is_own = |run: &Run| !differs(run.look().setup(), &drafts.setup(&draft));
+            let has_new_fix = is_own(run)
+                && run.undone().is_some_and(|before| {
+                    before.is_draft_of(draft.setup.entry) && !is_own(&before)
+                });
+            self.runs[id].has_new_fix |= has_new_fix;
+        }
+    }
+}
+
 impl OpenDraft {
+    pub(super) fn receive(&mut self, cx: &mut SectionCx, news: WorkerNews) {
+        self.ending.receive(news);
+        if let Some(draft) = FirstDraft::of(self.first.entry)
+            && self.judging.receive(cx, &draft, news)
+        {
+            // The run of a wrong fix that has left the draft stays in sight, aside.
+            self.standing = cx.progress.drafts.setup(&draft);
+        }
+    }
+
     fn update(
         &mut self,
         player: &mut Player,
@@ -284,14 +318,20 @@ impl OpenDraft {
                 switch_setup(player, cx, only_fixes.clone(), Some(Rc::clone(draft)));
                 (self.standing, player.run_mut(cx).has_new_fix) = (only_fixes, true);
             }
-            DraftMessage::Retry => self.ending.forget(&mut cx.jobs),
+            DraftMessage::Retry => {
+                self.judging = DraftJudging::default();
+                self.ending.forget(&mut cx.jobs);
+            }
             DraftMessage::Reset => {
                 let entry = draft.setup.entry;
                 let title = protocol_title(cx.lang(), entry.arena, entry.id);
                 (self.hinted, self.shows_changes, self.standing) =
                     (None, false, draft.setup.clone());
                 player.revise(cx, (opening(draft, draft.setup.clone()), Vec::new()));
-                cx.delete(Deleted::Draft(title.into()), &mut |cx| cx.progress.drafts.forget(draft));
+                cx.delete(Deleted::Draft(title.into()), &mut |cx| cx.progress.drafts.forget(entry));
+                if let Some(Notice::Deleted(_, at)) = cx.notice() {
+                    player.run_mut(cx).deletion = Some(at);
+                }
                 cx.queue(Effect::BeginPlaying);
             }
             _ => {}
@@ -350,6 +390,7 @@ impl OpenDraft {
         if !player.is_scrubbing() && !player.holds_length_slider() && cx.dialog().is_none() {
             self.diagnose(player, cx, &draft);
         }
+        self.judging.follow(cx, &draft);
         player.hide_mistakes(cx.progress.drafts.unfound(&draft));
         if cx.progress.drafts.is_finished(&draft) {
             self.ending.attack(&mut cx.jobs, &draft, &self.standing);

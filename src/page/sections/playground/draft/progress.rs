@@ -6,7 +6,7 @@ use faultline_lab::fix::script_of;
 use faultline_lessons::drafts::{DraftMistake, FirstDraft, SetupChange};
 use faultline_lessons::mistakes::{DeclaredMistake, MistakeId};
 use faultline_player::base::route::{find_protocol, protocol_id};
-use faultline_player::player::cx::FixEvent;
+use faultline_player::player::cx::{AppliedFix, FixEvent};
 use serde::{Deserialize, Serialize};
 
 use crate::page::sections::progress::item::set;
@@ -15,6 +15,8 @@ use crate::page::sections::progress::item::set;
 pub(crate) enum MistakeStanding {
     NotFound,
     Found,
+    /// A fix is applied, and has no verdict yet.
+    Judging,
     Fixed,
     /// The mistake is still there, but another fix hides it.
     Covered,
@@ -45,7 +47,7 @@ pub(crate) struct BegunDraft {
     changes: Vec<(String, u64)>,
 }
 
-#[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct FoundMistake {
     /// The mistake's [key](DraftMistake::key).
     #[serde(rename = "key")]
@@ -56,6 +58,21 @@ struct FoundMistake {
     /// The working fix that was applied under Why?.
     #[serde(rename = "fix")]
     fix: Option<SetupChange>,
+    #[serde(rename = "unjudged", default, skip_serializing_if = "Option::is_none")]
+    unjudged: Option<UnjudgedFix>,
+}
+
+/// A fix that was applied before its verdict had come.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct UnjudgedFix {
+    #[serde(rename = "change")]
+    pub(super) change: SetupChange,
+    /// A script with the setup of the run that it was applied to.
+    #[serde(rename = "from")]
+    pub(super) from: String,
+    /// A script with the draft's setup before it.
+    #[serde(rename = "before")]
+    before: String,
 }
 
 /// The numbers that a draft's card shows.
@@ -96,9 +113,18 @@ impl DraftProgress {
         set(&mut self.0, |old| old.protocol == protocol, Some(begun));
     }
 
-    pub(super) fn forget(&mut self, draft: &FirstDraft) {
-        let protocol = protocol_id(draft.setup.entry);
+    pub(crate) fn forget(&mut self, entry: &Entry) {
+        let protocol = protocol_id(entry);
         self.0.retain(|begun| begun.protocol != protocol);
+    }
+
+    /// Forgets when a term of a draft was set back to its first value, so that an earlier fix of that term wins a merge.
+    pub(crate) fn forget_undone_changes(&mut self, entry: &'static Entry) {
+        let Some(draft) = FirstDraft::of(entry).filter(|draft| self.is_begun(draft)) else {
+            return;
+        };
+        let changed = terms_changed(&draft.setup, &self.setup(&draft));
+        self.change(&draft, |begun| begun.changes.retain(|(term, _)| changed.contains(&&**term)));
     }
 
     /// Returns the count of a draft in which something was found or fixed.
@@ -143,6 +169,16 @@ impl DraftProgress {
             .or_else(|| mistake.correction(setup))
     }
 
+    /// Returns the fix of a mistake that `setup` has, if that still waits for its verdict.
+    pub(super) fn unjudged(
+        &self,
+        draft: &FirstDraft,
+        mistake: &DraftMistake,
+        setup: &Setup,
+    ) -> Option<&UnjudgedFix> {
+        self.found(draft, mistake)?.unjudged.as_ref().filter(|fix| fix.change.is_in(setup))
+    }
+
     pub(crate) fn is_begun(&self, draft: &FirstDraft) -> bool {
         self.of(draft.setup.entry).is_some()
     }
@@ -160,10 +196,13 @@ impl DraftProgress {
             .collect()
     }
 
-    /// Returns the draft with only those of its changes that fix a mistake.
+    /// Returns the draft with only those of its changes that fix a mistake, or may yet prove to.
     pub(super) fn with_only_fixes(&self, draft: &FirstDraft) -> Setup {
         let setup = &self.setup(draft);
-        let fixes = draft.mistakes().iter().filter_map(|mistake| self.fix(draft, mistake, setup));
+        let fixes = draft.mistakes().iter().filter_map(|mistake| {
+            let unjudged = || Some(self.unjudged(draft, mistake, setup)?.change.clone());
+            self.fix(draft, mistake, setup).or_else(unjudged)
+        });
         fixes.fold(draft.setup.clone(), |so_far, fix| fix.applied_to(&so_far).unwrap_or(so_far))
     }
 
@@ -174,6 +213,7 @@ impl DraftProgress {
         let has_moved_on = !draft.is_of(setup.entry) && draft.mistakes().iter().any(is_fixed);
         let standing = |mistake| match self.found(draft, mistake) {
             _ if is_fixed(mistake) => MistakeStanding::Fixed,
+            _ if self.unjudged(draft, mistake, setup).is_some() => MistakeStanding::Judging,
             _ if mistake.is_covered_in(setup) => MistakeStanding::Covered,
             _ if has_moved_on && !mistake.declared.is_in(setup) => MistakeStanding::Covered,
             Some(_) => MistakeStanding::Found,
@@ -196,69 +236,78 @@ impl DraftProgress {
         else {
             return;
         };
-        self.change(draft, |begun| {
-            match begun.found.iter_mut().find(|it| it.key == mistake.key()) {
-                Some(found) => found.run = run,
-                None => {
-                    begun.found.push(FoundMistake { key: mistake.key().into(), run, fix: None })
-                }
-            }
-        });
+        self.change(draft, |begun| begun.found_mut(mistake).run = run);
     }
 
-    /// Records what has become of a fix. One that leads to another protocol is only taken if it finishes the draft.
     #[inline(never)]
     pub(crate) fn note_fix(&mut self, draft: &FirstDraft, event: &FixEvent, now: u64) {
-        let standing = self.setup(draft);
-        let fix = match event {
-            // The draft was begun again since, or the user has gone on to another one.
-            FixEvent::Judged(_) if !self.is_begun(draft) => return,
-            FixEvent::Applied(fix) | FixEvent::Judged(fix) => fix,
-            FixEvent::Undone { from, .. } if from.entry.id != standing.entry.id => return,
+        let standing = self.setup(draft).entry;
+        match event {
+            FixEvent::Applied(fix) => self.note_applied(draft, fix, now),
+            FixEvent::Undone { from, .. } if from.entry.id != standing.id => {}
+            // A restart is no part of a setup.
+            FixEvent::Undone { from, to } if from == to => {
+                self.change(draft, BegunDraft::forget_restarts)
+            }
             FixEvent::Undone { from, to }
                 if from.entry.id == to.entry.id || draft.is_of(to.entry) =>
             {
-                return self.note_change(draft, from, to, now);
+                self.note_change(draft, from, to, now)
             }
-            FixEvent::Undone { .. } if draft.is_of(standing.entry) => return,
-            FixEvent::Undone { .. } => return self.set_setup(draft, &draft.setup, now),
-        };
-        // After a wrong fix that is another protocol, the only mistake may have another name.
+            FixEvent::Undone { .. } if draft.is_of(standing) => {}
+            FixEvent::Undone { .. } => self.set_setup(draft, &draft.setup, now),
+        }
+    }
+
+    /// Records a fix. One that leads to another protocol is only taken if it may finish the draft.
+    fn note_applied(&mut self, draft: &FirstDraft, fix: &AppliedFix, now: u64) {
         let is_own = |mistake: &&DraftMistake| {
-            fix.mistake.get().is_some_and(|guilty| mistake.is(guilty, &fix.from))
-                || draft.mistakes().len() == 1 && !draft.is_of(fix.from.entry)
+            fix.mistake.get().is_some_and(|guilty| stands_for(draft, mistake, guilty, &fix.from))
         };
-        let mistake = draft.mistakes().iter().find(is_own);
-        let finishes = fix.works && mistake.is_some() && draft.mistakes().len() == 1;
-        match event {
-            _ if fix.to.entry.id != standing.entry.id && finishes => {
-                self.set_setup(draft, &fix.to, now)
-            }
-            _ if fix.to.entry.id != standing.entry.id => return,
-            FixEvent::Applied(_) => self.note_change(draft, &fix.from, &fix.to, now),
-            _ if !fix.works && draft.is_of(fix.from.entry) && !draft.is_of(fix.to.entry) => {
-                self.set_setup(draft, &fix.from, now)
-            }
-            _ => {}
+        let (mistake, before) = (draft.mistakes().iter().find(is_own), self.setup(draft));
+        if fix.to.entry.id == before.entry.id {
+            self.note_change(draft, &fix.from, &fix.to, now);
+        } else if fix.works != Some(false) && mistake.is_some() && draft.mistakes().len() == 1 {
+            self.set_setup(draft, &fix.to, now);
+        } else {
+            return;
         }
         let Some(mistake) = mistake else { return };
-        let old = self.found(draft, mistake).cloned().unwrap_or(FoundMistake {
-            key: mistake.key().into(),
-            run: String::new(),
-            fix: None,
-        });
-        let change = if fix.works {
-            Some(fix.change.clone())
-        } else {
-            old.fix.clone().filter(|change| *change != fix.change)
+        let (from, before) = (script_of(&fix.from), script_of(&before));
+        let unjudged = UnjudgedFix { change: fix.change.clone(), from, before };
+        self.change(draft, |begun| begun.found_mut(mistake).unjudged = Some(unjudged));
+        fix.works.into_iter().for_each(|works| self.note_verdict(draft, mistake, works, now));
+    }
+
+    /// Records the verdict on a mistake's [unjudged](Self::unjudged) fix. A wrong one stays, unless it is another protocol.
+    pub(super) fn note_verdict(
+        &mut self,
+        draft: &FirstDraft,
+        mistake: &DraftMistake,
+        works: bool,
+        now: u64,
+    ) {
+        let Some(fix) = self.found(draft, mistake).and_then(|found| found.unjudged.clone()) else {
+            return;
         };
         self.change(draft, |begun| {
-            set(
-                &mut begun.found,
-                |it| it.key == mistake.key(),
-                Some(FoundMistake { fix: change, ..old }),
-            )
+            let found = begun.found_mut(mistake);
+            found.fix.take_if(|change| *change == fix.change);
+            found.fix = works.then_some(fix.change).or(found.fix.take());
+            found.unjudged = None;
         });
+        if !works
+            && let Ok(before) = Script::parse(&fix.before)
+            && before.setup.entry.id != self.setup(draft).entry.id
+        {
+            self.set_setup(draft, &before.setup, now);
+        }
+    }
+
+    /// Tells whether the draft was changed by a release that noted neither the times of changes nor which step made them.
+    pub(super) fn has_undated_changes(&self, draft: &FirstDraft) -> bool {
+        self.of(draft.setup.entry).is_some_and(|begun| begun.changes.is_empty())
+            && self.setup(draft) != draft.setup
     }
 
     pub(super) fn set_setup(&mut self, draft: &FirstDraft, setup: &Setup, now: u64) {
@@ -282,7 +331,35 @@ impl DraftProgress {
     }
 }
 
+/// Tells whether `guilty` is a draft's `mistake` in `setup`. After a wrong fix that is another protocol, the only mistake
+/// may have another name.
+pub(super) fn stands_for(
+    draft: &FirstDraft,
+    mistake: &DraftMistake,
+    guilty: &DeclaredMistake,
+    setup: &Setup,
+) -> bool {
+    mistake.is(guilty, setup) || draft.mistakes().len() == 1 && !draft.is_of(setup.entry)
+}
+
 impl BegunDraft {
+    fn found_mut(&mut self, mistake: &DraftMistake) -> &mut FoundMistake {
+        let at =
+            self.found.iter().position(|found| found.key == mistake.key()).unwrap_or_else(|| {
+                self.found
+                    .push(FoundMistake { key: mistake.key().into(), ..FoundMistake::default() });
+                self.found.len() - 1
+            });
+        &mut self.found[at]
+    }
+
+    fn forget_restarts(&mut self) {
+        for found in &mut self.found {
+            found.fix.take_if(|change| change.is_empty());
+            found.unjudged.take_if(|fix| fix.change.is_empty());
+        }
+    }
+
     fn setup(&self, draft: &FirstDraft) -> Setup {
         let stored = Script::parse(&self.setup).ok().map(|script| script.setup);
         let is_usable = |setup: &Setup| setup.entry.arena == draft.setup.entry.arena;
@@ -309,7 +386,11 @@ impl BegunDraft {
     pub(crate) fn absorb(&mut self, earlier: &BegunDraft) {
         for theirs in &earlier.found {
             match self.found.iter_mut().find(|own| own.key == theirs.key) {
-                Some(own) => own.fix = own.fix.take().or(theirs.fix.clone()),
+                Some(own) => {
+                    own.fix = own.fix.take().or(theirs.fix.clone());
+                    own.unjudged = own.unjudged.take().or(theirs.unjudged.clone());
+                    own.unjudged.take_if(|fix| own.fix.as_ref() == Some(&fix.change));
+                }
                 None => self.found.push(theirs.clone()),
             }
         }

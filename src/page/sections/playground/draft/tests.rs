@@ -55,13 +55,20 @@ fn store(page: &mut State, settings: &[(&str, &str)]) {
     page.send(PageMessage::Notice(None));
 }
 
+/// Lists what the worker answers to a request.
+pub(super) fn reports(request: &str) -> Vec<String> {
+    let (mut worker, mut reports) = (Runner::default(), Vec::new());
+    worker.ask(request);
+    while worker.is_busy() {
+        reports.extend(worker.work(|| 0.0));
+    }
+    reports
+}
+
 /// Lets the worker answer the last request of a topic.
 pub(super) fn answer(page: &mut State, topic: Topic) {
-    let mut worker = Runner::default();
-    worker.ask(&page.cx.jobs.request(topic).unwrap());
-    while worker.is_busy() {
-        let report = worker.work(|| 0.0);
-        page.send(PageMessage::Worker(Some(report.unwrap_or_default())));
+    for report in reports(&page.cx.jobs.request(topic).unwrap()) {
+        page.send(PageMessage::Worker(Some(report)));
     }
 }
 
@@ -86,6 +93,13 @@ pub(crate) fn fix(page: &mut State, setting: &str) {
         .position(|setup| makes_it(&setup))
         .expect(setting);
     page.send(FixesMessage::Apply(nth));
+}
+
+/// Lets the worker judge the fixes that the draft has taken without a verdict.
+pub(super) fn judge(page: &mut State) {
+    while page.run().draft.is_some() && standings(page).contains(&MistakeStanding::Judging) {
+        answer(page, Topic::Draft);
+    }
 }
 
 pub(super) fn reloaded(page: &State) -> State {
@@ -138,7 +152,7 @@ fn a_wrong_fix_leaves_the_mistake_open_and_the_run_that_beats_it_ticks_nothing()
     let mut page = open("lock/redis");
     find(&mut page, 0);
     fix(&mut page, "recheck on");
-    answer(&mut page, Topic::Fixes);
+    judge(&mut page);
     assert_eq!(standings(&page), [Found, NotFound]);
     page.send(FreePlayMessage::Undo);
     answer(&mut page, Topic::Fixes);
@@ -157,6 +171,7 @@ fn a_finished_draft_can_shed_a_wrong_fix_and_undo_brings_it_back() {
     let mut page = open("lock/redis");
     find(&mut page, 0);
     fix(&mut page, "recheck on");
+    judge(&mut page);
     store(&mut page, &[("fencing", "on")]);
     find(&mut page, 1);
     fix(&mut page, "");
@@ -393,16 +408,11 @@ fn a_late_crash_of_the_coordinator_blocks_the_banks() {
 }
 
 #[test]
-fn a_crash_after_the_film_changes_its_outcome_and_one_in_mid_run_stays() {
-    let mut page = State::new(Lang::En, true);
+fn a_crash_in_mid_run_stays_where_it_is() {
     let crash = |page: &mut State| {
         let crash = Action::Crash { node: node(page, "redis"), keep: 0 };
         page.send(PlayerMessage::PutFault(vec![Instruction::Do(crash)], None));
     };
-    crash(&mut page);
-    assert!(page.run().moved_fault.is_some());
-    assert!(page.run().look().world().books().payments[0].times() < 2);
-
     let mut page = open("lock/redis");
     page.send(PlayerMessage::Seek(4));
     crash(&mut page);

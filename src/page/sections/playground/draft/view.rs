@@ -14,6 +14,7 @@ use faultline_player::player::cx::PageCx;
 use faultline_player::player::free_play::moves::FreePlayMessage;
 use faultline_player::player::run::Run;
 use faultline_player::player::say::FIRST_DRAFT;
+use faultline_player::questions::fixes::verdict::{ATTACK_AGAIN, NO_WORKER};
 use faultline_player::questions::fixes::view::show_whole;
 use faultline_player::questions::fixes::{has_just_applied_fix, has_just_applied_working_fix};
 use faultline_player::widgets::context::{Link, send, sender};
@@ -41,6 +42,7 @@ const NOT_FOUND: Text = Text::new("Not found", "还没找到");
 const HINT: Text = Text::new("Hint", "提示");
 const SHOW_ME: Text = Text::new("Show me", "演示给我看");
 const FOUND: Text = Text::new("Not fixed yet.", "还没修复。");
+const JUDGING: Text = Text::new("Trying to break your fix…", "正在尝试攻破你的修复…");
 const FIXED: Text = Text::new("Fixed.", "已修复。");
 const COVERED: Text = Text::new("Covered by another fix.", "已被另一项修复覆盖。");
 const BREAK_AGAIN: Text = Text::new("Break it again", "再弄坏一次");
@@ -202,6 +204,7 @@ pub(crate) fn mistakes(
             (MistakeStanding::NotFound, _) => {
                 not_found(cx, &run, draft, mistake, (next == Some(nth)).then_some(nth))
             }
+            (MistakeStanding::Judging, _) => judging(lang, mistake, open.judging.has_failed),
             _ => known(cx, draft, nth, *standing),
         }
     });
@@ -222,8 +225,11 @@ pub(crate) fn mistakes(
         None => diagnosis.culprits.is_none().then(|| damage(BROKEN.say(lang), "", false, lang)),
     });
     let is_other_protocol = run.setup().entry.id != open.standing.entry.id;
-    let offers_next_try =
-        has_just_applied_working_fix(player, cx) && guilty.is_none() && !is_finished && !is_aside;
+    let offers_next_try = has_just_applied_working_fix(player, cx)
+        && guilty.is_none()
+        && !is_finished
+        && !is_aside
+        && !standings.contains(&MistakeStanding::Judging);
     let is_searching = open.ending.search.as_ref().is_some_and(|search| search.is_pending());
     let has_news =
         is_aside || diagnosis.is_some() || offers_next_try || is_finished || open.hinted.is_some();
@@ -320,13 +326,27 @@ fn NotFoundRow(NotFoundProps { is_hinted, children }: &NotFoundProps) -> Html {
     html! { <li class={classes!("not-found", is_hinted.then_some("hinted"))} ref={row}>{ children.clone() }</li> }
 }
 
+/// Draws the row of a mistake whose fix has no verdict yet.
+fn judging(lang: Lang, mistake: &DraftMistake, has_failed: bool) -> Html {
+    html! {
+        <li class="judging" aria-busy={(!has_failed).to_string()}>
+            { icon(Icon::Open) }
+            <b>{ mistake.declared.name().say(lang) }</b>
+            <p>
+                { if has_failed { NO_WORKER } else { JUDGING }.say(lang) }{ " " }
+                if has_failed { { button("link", ATTACK_AGAIN.say(lang), DraftMessage::Retry) } }
+            </p>
+        </li>
+    }
+}
+
 /// Draws the row of a mistake that was found or fixed before.
 fn known(cx: &SectionCx, draft: &FirstDraft, nth: usize, standing: MistakeStanding) -> Html {
     let (lang, mistake) = (cx.lang(), &draft.mistakes()[nth]);
     let (class, text) = match standing {
         MistakeStanding::Fixed => ("fixed", FIXED),
         MistakeStanding::Covered => ("fixed", COVERED),
-        MistakeStanding::Found | MistakeStanding::NotFound => ("found", FOUND),
+        _ => ("found", FOUND),
     };
     html! {
         <li {class}>

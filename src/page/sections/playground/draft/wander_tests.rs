@@ -1,5 +1,7 @@
 //! Random walks through the drafts. Looking changes none, and none becomes a dead end.
 
+use std::collections::HashMap;
+
 use faultline_engine::catalog;
 use faultline_engine::explain::weak_spots::{Spot, SpotTarget};
 use faultline_kernel::{Rng, Seed, Span};
@@ -8,29 +10,31 @@ use faultline_player::base::message::{AnyMessage, PageMessage};
 use faultline_player::base::route::{find_protocol, protocol_id};
 use faultline_player::player::free_play::moves::FreePlayMessage;
 use faultline_player::questions::comparison::CompareMessage;
-use faultline_player::questions::fixes::{FixesMessage, fix_list};
+use faultline_player::questions::fixes::{FixesMessage, fix_in_run, fix_list};
 use faultline_player::questions::weak_spots::SpotsMessage;
+use faultline_player::questions::why::WhyMessage;
 use faultline_tiers::{by_tier, is_thorough};
+use serde_json::Value;
 
-use super::progress::MistakeStanding::Found;
+use super::progress::MistakeStanding::{Found, Judging};
 use super::story_tests::{WALLET, is_aside};
-use super::tests::{answer, open, reloaded, screen, standings};
+use super::tests::{open, reloaded, reports, screen, standings};
 use super::*;
 use crate::page::shell::state::State;
 use crate::page::shell::tests::questions::fixes::ListedFacts;
 
 /// A visitor who presses at random.
-struct Wanderer {
+struct Wanderer<'a> {
     page: State,
     draft: Rc<FirstDraft>,
     dice: Rng,
     /// The browser's history.
     addresses: Vec<String>,
-    /// Whether the worker is quick enough to be waited for.
-    has_worker: bool,
+    /// The worker's reports so far, by their request without its number.
+    known: &'a mut HashMap<String, Vec<String>>,
 }
 
-impl Wanderer {
+impl Wanderer<'_> {
     fn below(&mut self, count: usize) -> usize {
         self.dice.span((Span::ZERO, Span::us(count.max(1) as u64 - 1))).as_us() as usize
     }
@@ -47,16 +51,56 @@ impl Wanderer {
         if asked_why(self.page.player()).is_none() {
             self.send(DraftMessage::SeeWhy);
         }
+        // A long run is explained by the worker.
+        if let Some(why) = asked_why(self.page.player()).filter(|why| why.is_pending) {
+            let explanation = Rc::new(Explanation::of_run(&why.asked.look(), why.law, Lang::En));
+            self.send(WhyMessage::Explained { pending: Rc::clone(&why.explanation), explanation });
+        }
         fix_list(self.page.player(), &self.page.cx).map_or(0, |list| list.setups().count())
     }
 
-    fn maybe_wait(&mut self) {
-        if self.has_worker
-            && self.below(3) == 0
-            && self.page.cx.jobs.request(Topic::Fixes).is_some()
-        {
-            answer(&mut self.page, Topic::Fixes);
+    /// Lets the worker answer. The same search is made only once.
+    fn wait_for(&mut self, topic: Topic) {
+        let Some(request) = self.page.cx.jobs.request(topic) else { return };
+        let with_number = |text: &str, number: Value| {
+            let mut json: Value = text.parse().unwrap();
+            let old = std::mem::replace(&mut json["number"], number);
+            (json.to_string(), old)
+        };
+        let (key, number) = with_number(&request, 0.into());
+        for report in self.known.entry(key).or_insert_with(|| reports(&request)).clone() {
+            self.page.send(PageMessage::Worker(Some(with_number(&report, number.clone()).0)));
         }
+    }
+
+    fn is_judging(&self) -> bool {
+        self.page.playground.open_draft_screen().is_some()
+            && standings(&self.page).contains(&Judging)
+    }
+
+    /// Lets a verdict come now, or after a reload, or not yet.
+    fn maybe_wait(&mut self) {
+        match self.below(6) {
+            0 if is_thorough() && fix_list(self.page.player(), &self.page.cx).is_some() => {
+                self.wait_for(Topic::Fixes)
+            }
+            1 if self.is_judging() => self.wait_for(Topic::Draft),
+            2 if self.is_judging() => {
+                self.page = reloaded(&self.page);
+                assert!(self.is_judging(), "a reload has judged the fix");
+                self.wait_for(Topic::Draft);
+            }
+            _ => {}
+        }
+    }
+
+    fn wait_for_all_verdicts(&mut self) {
+        for _ in self.draft.clone().mistakes() {
+            if self.is_judging() {
+                self.wait_for(Topic::Draft);
+            }
+        }
+        assert!(!self.is_judging(), "a fix gets no verdict");
     }
 
     /// Makes a move that may change the draft.
@@ -94,7 +138,8 @@ impl Wanderer {
         }
         let before = self.page.cx.progress.drafts.setup(&self.draft);
         let switches = self.page.run().look().setup().entry.knobs.switches;
-        let spot = Spot::new(1 + any % 8, (any % 3) as u8, SpotTarget::Lane);
+        // The map offers no spot beyond its run, which may be short.
+        let spot = Spot::new(1 + any % 6, (any % 3) as u8, SpotTarget::Lane);
         let messages: Vec<AnyMessage> = match kind {
             0 => vec![FixesMessage::Watch(nth).into()],
             1 => vec![
@@ -139,6 +184,10 @@ impl Wanderer {
         } else if run.draft.is_none() || is_aside(&self.page) {
             self.send(DraftMessage::Return);
         }
+        self.wait_for_all_verdicts();
+        if is_aside(&self.page) {
+            self.send(DraftMessage::Return);
+        }
         for _ in 0..2 * count {
             let Some(nth) = standings(&self.page).iter().position(|it| !it.is_closed()) else {
                 break;
@@ -147,11 +196,21 @@ impl Wanderer {
             self.send(DraftMessage::Expose(nth));
             let (notice, setup) = (&self.page.cx.notice(), &screen(&self.page).standing);
             assert!(matches!(notice, None | Some(Notice::Told(_))), "{notice:?} under {setup:?}");
-            assert!(screen(&self.page).diagnosis.is_some() && standings(&self.page)[nth] == Found);
+            assert!(screen(&self.page).diagnosis.is_some());
             let fixes = self.ask_why();
+            assert_eq!(standings(&self.page)[nth], Found);
             self.maybe_wait();
             let works = (0..fixes).any(|place| {
+                println!("fix {place} of {fixes} for mistake {nth}, at {}", self.page.route());
+                assert_eq!(self.ask_why(), fixes);
                 self.send(FixesMessage::Apply(place));
+                assert!(
+                    standings(&self.page)[nth] != Found
+                        || fix_in_run(self.page.player(), &self.page.cx)
+                            .is_none_or(|(_, verdict)| verdict.is_some())
+                        || is_aside(&self.page)
+                );
+                self.wait_for_all_verdicts();
                 let works = standings(&self.page)[nth].is_closed();
                 if !works {
                     self.send(FreePlayMessage::Undo);
@@ -165,28 +224,34 @@ impl Wanderer {
     }
 }
 
+fn wander_through(protocol: &str) {
+    let mut known = HashMap::new();
+    for seed in 0..by_tier(1, 2) {
+        println!("{protocol}, seed {seed}");
+        let mut visitor = Wanderer {
+            page: open(protocol),
+            draft: find_protocol(protocol).and_then(FirstDraft::of).unwrap(),
+            dice: Seed::Number(seed).rng(protocol.len() as u64),
+            addresses: vec![format!("playground/{protocol}/draft")],
+            known: &mut known,
+        };
+        for _ in 0..4 + visitor.below(16) {
+            if visitor.below(2) == 0 { visitor.act() } else { visitor.look() }
+        }
+        visitor.finish();
+    }
+}
+
 #[test]
 fn from_wherever_a_visitor_stops_the_hints_lead_to_the_end() {
-    let is_chosen =
-        |entry: &&'static Entry| FirstDraft::of(entry).is_some_and(|draft| !draft.tray.is_empty());
-    let mut all = Vec::from_iter(catalog::all().filter(is_chosen).map(protocol_id));
-    assert!(all.len() >= 9, "{all:?}");
-    all.push(WALLET.into());
-    let is_quick = |protocol: &str| ["lock/redis", WALLET].contains(&protocol);
-    for protocol in all.iter().filter(|protocol| is_thorough() || is_quick(protocol)) {
-        for seed in 0..by_tier(1, 5) {
-            println!("{protocol}, seed {seed}");
-            let mut visitor = Wanderer {
-                page: open(protocol),
-                draft: find_protocol(protocol).and_then(FirstDraft::of).unwrap(),
-                dice: Seed::Number(seed).rng(protocol.len() as u64),
-                addresses: vec![format!("playground/{protocol}/draft")],
-                has_worker: is_quick(protocol) && is_thorough(),
-            };
-            for _ in 0..4 + visitor.below(16) {
-                if visitor.below(2) == 0 { visitor.act() } else { visitor.look() }
-            }
-            visitor.finish();
-        }
-    }
+    let has_mistakes = |entry: &&'static Entry| {
+        FirstDraft::of(entry).is_some_and(|draft| !draft.mistakes().is_empty())
+    };
+    let all = if is_thorough() {
+        catalog::all().filter(has_mistakes).map(protocol_id).collect()
+    } else {
+        vec![String::from("lock/redis"), WALLET.into()]
+    };
+    let fails = |protocol: &&String| std::panic::catch_unwind(|| wander_through(protocol)).is_err();
+    assert_eq!(Vec::from_iter(all.iter().filter(fails)), Vec::<&String>::new());
 }

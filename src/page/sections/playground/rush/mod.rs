@@ -231,11 +231,20 @@ impl Playground {
         Some(Route::rush(last.map_or(&new, |rush| &rush.plan)))
     }
 
+    /// Gives a rush hour the own names of the Playground's run, if that has its protocol.
+    fn with_own_names(&self, cx: &PageCx, mut plan: RushHour) -> RushHour {
+        let run = self.run_screen.run(cx).look();
+        if std::ptr::eq(run.setup().entry, plan.setup().entry) {
+            plan.rename(run.setup().names.clone());
+        }
+        plan
+    }
+
     /// Opens the rush hour that a link describes, or shows an error if the link is invalid. `from`
     /// is the previous route.
     pub(crate) fn open_rush(&mut self, cx: &mut SectionCx, text: &str, from: Route) {
         let plan = match RushHour::read(text) {
-            Ok(plan) => plan,
+            Ok(plan) => self.with_own_names(cx, plan),
             Err(why) => {
                 Screens::open(self, cx, &Route::Home(Section::Playground));
                 let notice = Notice::Link(words::refusal(cx.lang(), &why));
@@ -249,7 +258,7 @@ impl Playground {
         let lesson =
             matches!(&from, Route::Lesson { part, .. } if !part.is_empty()).then_some(from);
         match &mut self.rush {
-            Some(rush) if *rush.plan == plan => {
+            Some(rush) if *rush.plan == plan && rush.plan.setup().names == plan.setup().names => {
                 rush.lesson = lesson.or(rush.lesson.take());
             }
             last => *last = Some(Rush { lesson, ..Rush::new(plan, cx.window.reduces_motion) }),

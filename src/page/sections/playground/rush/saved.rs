@@ -42,7 +42,7 @@ impl SavedRush {
         playground.rush = RushHour::read(&self.plan).ok().map(|plan| Rush {
             lesson: self.lesson.as_deref().and_then(Route::parse),
             run: self.run.and_then(run).map(|id| cx.runs[id].clone()),
-            ..Rush::new(plan, cx.window.reduces_motion)
+            ..Rush::new(playground.with_own_names(cx, plan), cx.window.reduces_motion)
         });
         if self.hides_protocols && playground.rush.is_some() {
             playground.screen = PlaygroundScreen::RushHour;

@@ -18,8 +18,8 @@ const HOW: Text = Text::new(
     "每个按钮都从给定的日志重新开始，并让该副本选举超时。",
 );
 const TALLY: Text = Text::new(
-    "With its own, {} has {} of {} votes, and needs {}.",
-    "算上自己的一票，{} 得到 {}/{} 票，当选需要 {} 票。",
+    "{1} of {2} replicas have voted for {0}, itself included. It leads once {3} votes have reached it.",
+    "算上它自己，{1}/{2} 个副本已投票给 {0}。收到其中 {3} 票即可当选。",
 );
 
 /// Draws the buttons and the votes, if the run has given logs.

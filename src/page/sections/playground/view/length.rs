@@ -1,7 +1,7 @@
 //! The length of a fault in its card: a slider with the protocol's time-outs above it and the outcomes below.
 
 use faultline_engine::words::stage::HOW_LONG;
-use faultline_engine::words::text::labelled;
+use faultline_engine::words::text::{fill, labelled};
 use faultline_engine::words::{Lang, Text, narrate};
 use faultline_kernel::Span;
 use faultline_lab::tracks::{LengthRange, TrackStretch};
@@ -14,7 +14,7 @@ use super::story::use_in_sight;
 
 const FOR_GOOD: Text = Text::new("for good", "永久");
 const UNTIL_BACK: Text = Text::new("until back", "直到恢复");
-const IF_IT_ENDS: Text = Text::new("if it ended", "假如能恢复");
+const IF_IT_ENDS: Text = Text::new("if it ended within {}", "假如在 {}内恢复");
 const TIME_OUTS: Text = Text::new("Time-outs", "超时");
 /// The slider's value for a fault that never ends.
 const ENDLESS: u64 = u64::MAX;
@@ -116,7 +116,8 @@ fn outcomes(lang: Lang, stretches: &[TrackStretch], value: u64) -> Html {
         let is_current = current.is_some_and(|current| current.label == stretch.label);
         // The track has no colour for a fault that never ends.
         let label = if value == ENDLESS && stretch == first {
-            labelled(lang, IF_IT_ENDS.say(lang), &stretch.label)
+            let longest = narrate::span(lang, Span::us(stretch.to));
+            labelled(lang, &fill(IF_IT_ENDS.say(lang), &[longest]), &stretch.label)
         } else {
             labelled(lang, &stretch.range, &stretch.label)
         };

@@ -45,12 +45,17 @@ impl LogTable {
         LogTable { rows: (0..replicas).map(|nth| logs.of(nth).typed()).collect(), term }
     }
 
-    /// Puts a text into a row. Its further lines, or its parts after a `/`, go into the rows below.
-    fn type_into(&mut self, first: usize, text: &str) {
-        let lines = text.trim_end_matches(['\r', '\n']).split(['\n', '/']);
-        for (nth, line) in (first..).zip(lines) {
+    /// Puts a text into a row, without a label such as `S1:`. Its further lines, or its parts after a `/`, go into the rows
+    /// below. A whole table of at least `fewest` lines leaves no old row.
+    fn type_into(&mut self, first: usize, text: &str, fewest: usize) {
+        let text = text.trim_end_matches(['\r', '\n']);
+        if first == 0 && text.lines().count() >= fewest.max(2) {
+            self.rows.clear();
+        }
+        for (nth, line) in (first..).zip(text.split(['\n', '/'])) {
             self.rows.resize(self.rows.len().max(nth + 1), TypedLog::default());
-            self.rows[nth].terms = line.into();
+            self.rows[nth].terms =
+                line.split_once([':', '：']).map_or(line, |(_, terms)| terms.trim_start()).into();
         }
     }
 }
@@ -107,7 +112,7 @@ fn LogForm(LogFormProps { setup }: &LogFormProps) -> Html {
         let (on_text, on_down, start) = (change.clone(), change.clone(), start.clone());
         let oninput = move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-            on_text(&|table| table.type_into(nth, &text));
+            on_text(&|table| table.type_into(nth, &text, least));
         };
         let onchange = move |_| on_down(&|table| table.rows[nth].is_down ^= true);
         let onkeydown = move |event: KeyboardEvent| {
@@ -179,4 +184,21 @@ fn cells(typed: &TypedLog) -> Html {
     let terms = typed.read().unwrap_or_default().terms;
     let cell = |term: &u32| html! { <li class={format!("s-term-{}", term % 4)}>{ term }</li> };
     html! { <ol aria-hidden="true">{ for terms.iter().map(cell) }</ol> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pasted_table_with_labels_replaces_all_rows() {
+        let old = TypedLog { terms: "9".into(), is_down: true };
+        let mut table = LogTable { rows: vec![old; 7], term: String::new() };
+        table.type_into(0, "S1: 1 1 2\r\nS2：1 1\r\nS3:\r\n", 3);
+        let read = |row: &TypedLog| row.read().map(|log| (log.terms, log.is_down)).unwrap();
+        assert_eq!(
+            Vec::from_iter(table.rows.iter().map(read)),
+            [(vec![1, 1, 2], false), (vec![1, 1], false), (vec![], false)]
+        );
+    }
 }

@@ -4,6 +4,7 @@ use faultline_engine::Timeline;
 use faultline_engine::catalog::Setup;
 use faultline_engine::words::text::fill;
 use faultline_engine::words::{Lang, Text, narrate};
+use faultline_lessons::drafts::with_all_fixes;
 use faultline_player::player::free_play;
 use faultline_player::player::free_play::moves::FreePlayMessage;
 use faultline_player::player::free_play::tasks::{Attack, Task};
@@ -22,6 +23,7 @@ const SEVERAL: Text = Text::new("{} faults, one after the other", "依次制造 
 const NO_FAULT: Text =
     Text::new("no fault is needed, only these requests", "不需要故障，这些请求就够了");
 const OWN_SETUP: Text = Text::new("This task changes settings ({}).", "此任务会修改设置（{}）。");
+const DROPS_A_FIX: Text = Text::new("This first switches a fix off.", "会先关掉一项修复。");
 const AFRESH: Text = Text::new("This restarts the run.", "会从头开始运行。");
 const MORE: Text = Text::new("More to try", "再试试");
 const SOLVED: Text = Text::new("Challenge solved.", "挑战成功。");
@@ -143,12 +145,18 @@ fn text(lang: Lang, task: &Task) -> String {
 /// Describes how a task's setup differs from the run's. If they are equal, compares with the setup
 /// that free play began with.
 fn setup_note(lang: Lang, run: &Run, task: &Task) -> Option<String> {
-    // A challenge's text already describes its setup. So does a story's, whose details appear only
-    // once it is chosen.
-    if matches!(task, Task::Closing(..))
-        || matches!(task, Task::Story(..)) && !run.guide.follows(task)
-    {
+    // A challenge's text already describes its setup.
+    if matches!(task, Task::Closing(..)) {
         return None;
+    }
+    // So does a story's, whose details appear only once it is chosen. But it must not pass for a run with all fixes.
+    if let Task::Story(.., attack) = task
+        && !run.guide.follows(task)
+    {
+        let has_all_fixes = |setup: &Setup| with_all_fixes(setup) == *setup;
+        let drops_a_fix =
+            has_all_fixes(run.look().setup()) && !has_all_fixes(attack.opening.setup());
+        return drops_a_fix.then(|| DROPS_A_FIX.say(lang).into());
     }
     let (own, mut other) = (task.attack()?.opening.setup(), run.look().setup().clone());
     if *own == other {

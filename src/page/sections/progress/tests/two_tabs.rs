@@ -97,7 +97,8 @@ fn nothing_is_lost_without_a_delete_and_nothing_deleted_comes_back() {
             let goals = tab.cx.progress.goals.clone();
             let (deletes, opens_file) = act(&mut rng, tab, &files, nth);
             let after = facts(tab);
-            assert!(deletes || before.is_subset(&after), "seed {seed}, action {nth}");
+            let lost = Vec::from_iter(before.difference(&after));
+            assert!(deletes || lost.is_empty(), "seed {seed}, action {nth}: {lost:?}");
             // A draft is deleted or goes on as a whole, with what the other tab has found in it.
             if opens_file || earlier_work.0 != tab.cx.progress.drafts {
                 expected

@@ -1,7 +1,8 @@
 //! The slide editor, in which a lesson of one's own is typed slide by slide, or as its script.
 //!
-//! A lesson's id is the hash of its text, and a registered text is never freed. So the edited text takes the place of the
-//! kept lesson only after a pause, or when it is needed. Until then the session holds it, and a reload loses nothing.
+//! Each version of a lesson is registered, and never freed. So the edited text takes the place of the kept lesson only
+//! after a pause, or when it is needed. Until then the session holds it, and a reload loses nothing. The edited text
+//! lacks the line with the lesson's lasting id, which therefore cannot be edited away.
 
 mod revising;
 pub(crate) mod saved;
@@ -9,11 +10,12 @@ pub(crate) mod saved;
 mod tests;
 pub(crate) mod view;
 
+use std::convert::identity;
 use std::rc::Rc;
 use std::sync::Arc;
 
 use faultline_engine::words::{Lang, Text};
-use faultline_lessons::editing::{Edit, EditedLesson, Field};
+use faultline_lessons::editing::{Edit, EditedLesson, Field, Refusal};
 use faultline_lessons::{Lesson, find, own};
 use faultline_player::base::message::sendable;
 use faultline_player::base::notice::Notice;
@@ -34,6 +36,11 @@ const SET_ASIDE: Text = Text::new(
     "脚本有错误，幻灯片保留的是上一个有效版本。你写的内容已存到“你的代码 › 脚本”。",
 );
 
+const BLANK_QUESTION: Text = Text::new(
+    "This question or one of its choices has no text yet. Type it, or remove the question.",
+    "这道题的题干或某个选项还是空的。请填写，或删除这道题。",
+);
+
 /// A slide: its page, from 1, and which of the page's slides it is.
 type SlideId = (usize, SlideKind);
 
@@ -51,8 +58,6 @@ pub(crate) struct SlideEditor {
     typing: Option<Typing>,
     /// Counts the changes other than typing. Only they may overwrite the field that has the focus.
     revision: u32,
-    /// The own lessons as this editor last saw them. One that is new may be another tab's edit of this lesson.
-    known: Vec<&'static str>,
     /// Whether the lesson is being presented from here, so that the presentation's end leads back.
     pub(super) is_presented: bool,
 }
@@ -83,18 +88,22 @@ pub enum EditorMessage {
 
 sendable!(EditorMessage, in TeachMessage::Editor);
 
+fn editable(lesson: &Arc<Lesson>) -> EditedLesson {
+    EditedLesson::read(own::without_id(&lesson.source))
+        .unwrap_or_else(|| EditedLesson::new(Arc::clone(lesson)))
+}
+
 impl SlideEditor {
-    pub(super) fn new(cx: &SectionCx, lesson: &'static Arc<Lesson>) -> SlideEditor {
+    pub(super) fn new(lesson: &'static Arc<Lesson>) -> SlideEditor {
         SlideEditor {
             kept: lesson.id,
-            lesson: Rc::new(EditedLesson::new(Arc::clone(lesson))),
+            lesson: Rc::new(editable(lesson)),
             shown: (1, SlideKind::Part),
             script: None,
             undo: Vec::new(),
             redo: Vec::new(),
             typing: None,
             revision: 0,
-            known: cx.progress.own_lessons.clone(),
             is_presented: false,
         }
     }
@@ -112,7 +121,7 @@ impl SlideEditor {
     }
 
     fn is_kept(&self) -> bool {
-        find(self.kept).is_some_and(|kept| kept.source == self.lesson.source())
+        find(self.kept).is_some_and(|kept| own::without_id(&kept.source) == self.lesson.source())
     }
 
     pub(super) fn update(&mut self, cx: &mut SectionCx, message: EditorMessage) {
@@ -120,7 +129,10 @@ impl SlideEditor {
             EditorMessage::Select(slide) => (self.shown, self.typing) = (slide, None),
             EditorMessage::Edit(part, edit) => self.edit(cx, part, &edit),
             EditorMessage::ToggleScript if self.script.is_some() => self.close_script(cx),
-            EditorMessage::ToggleScript => self.script = Some(self.lesson.source().into()),
+            EditorMessage::ToggleScript => {
+                let named = self.lesson.with_named_questions(&identity);
+                self.script = Some(named.as_ref().unwrap_or(&self.lesson).source().into());
+            }
             EditorMessage::TypeScript(text) => {
                 if lesson_troubles(cx.lang(), &text).is_empty()
                     && let Some(lesson) = EditedLesson::read(&text)
@@ -138,6 +150,13 @@ impl SlideEditor {
                 self.undo.extend(left);
             }
             EditorMessage::Keep => self.keep(cx),
+            EditorMessage::Present
+                if let Some(part) = self.lesson.first_blank_question(cx.lang()) =>
+            {
+                (self.shown, self.is_presented) = ((part + 1, SlideKind::Question), false);
+                let notice = Notice::Plain(BLANK_QUESTION.say(cx.lang()).into());
+                cx.notify(notice);
+            }
             EditorMessage::Present => {
                 self.keep(cx);
                 self.is_presented = true;
@@ -147,7 +166,7 @@ impl SlideEditor {
 
     fn edit(&mut self, cx: &mut SectionCx, part: usize, edit: &Edit) {
         cx.dismiss_if(Notice::is_answer);
-        let edited = match self.lesson.edit(part, edit, cx.lang()) {
+        let edited = match self.edited(part, edit, cx) {
             Ok(edited) => edited,
             Err(why) => {
                 self.revision += 1;
@@ -168,6 +187,17 @@ impl SlideEditor {
             }
             _ => self.shown,
         };
+    }
+
+    /// Makes an edit. If that may move questions, they get their present ids as names first, and a new one a new id.
+    fn edited(&self, part: usize, edit: &Edit, cx: &SectionCx) -> Result<EditedLesson, Refusal> {
+        use Edit::{AddQuestion, AddSlide, AddText, RemoveQuestion, RemoveSlide};
+        if !matches!(edit, AddQuestion | AddSlide | AddText | RemoveQuestion | RemoveSlide) {
+            return self.lesson.edit(part, edit, cx.lang());
+        }
+        let edited = self.lesson.with_named_questions(&identity)?.edit(part, edit, cx.lang())?;
+        let new = own::id_of(&format!("{} {}", cx.now(), edited.source()));
+        edited.with_named_questions(&|_| format!("q{}", &new[new.len() - 4..]))
     }
 
     fn version(&self) -> Version {
@@ -213,12 +243,19 @@ impl SlideEditor {
     /// Puts the edited text in place of the kept lesson, wherever that is used.
     pub(super) fn keep(&mut self, cx: &mut SectionCx) {
         if !self.is_kept()
-            && let Ok(lesson) = own::adopt(self.lesson.source())
-            && lesson.id != self.kept
+            && let Some(old) = find(self.kept)
+            && let Ok(lesson) = own::adopt_as(
+                old.lasting_id(),
+                cx.now().max(old.revision().saturating_add(1)),
+                self.lesson.source(),
+            )
         {
+            // Another tab has kept its own edit meanwhile, so this one becomes a lesson of its own.
+            let is_fork =
+                cx.progress.own_version_of(lesson).is_some_and(|other| other.id != self.kept);
+            let lesson = if is_fork { cx.as_new_lesson(lesson) } else { lesson };
             cx.revise_lesson(self.kept, lesson);
             self.kept = lesson.id;
-            self.known.clone_from(&cx.progress.own_lessons);
         }
     }
 
@@ -227,18 +264,17 @@ impl SlideEditor {
     /// If two tabs have edited it at the same time, both versions stay as lessons.
     pub(super) fn follow(&mut self, cx: &SectionCx) -> bool {
         let own = &cx.progress.own_lessons;
-        let known = std::mem::replace(&mut self.known, own.clone());
         if own.contains(&self.kept) || !self.is_kept() {
             return true;
         }
-        let new =
-            Vec::from_iter(own.iter().filter(|id| !known.contains(id)).filter_map(|id| find(id)));
-        let namesake = new.iter().find(|other| other.script.title == self.lesson().script.title);
-        let Some(successor) = namesake.or(new.last()) else { return false };
+        let Some(successor) = find(self.kept).and_then(|kept| cx.progress.own_version_of(kept))
+        else {
+            return false;
+        };
         if self.script.as_deref() == Some(self.lesson.source()) {
-            self.script = Some(successor.source.to_string());
+            self.script = Some(own::without_id(&successor.source).into());
         }
-        self.change(EditedLesson::new(Arc::clone(successor)), None);
+        self.change(editable(successor), None);
         self.kept = successor.id;
         true
     }

@@ -1,4 +1,5 @@
-//! An edit gives a lesson a new id. All that names the old id moves to the new one.
+//! An edit makes a new version of a lesson. All that names the old version moves to the new one. Votes name neither, but
+//! the lasting id.
 
 use std::sync::Arc;
 
@@ -10,7 +11,7 @@ use crate::page::sections::SectionCx;
 
 impl SectionCx {
     /// Keeps `new` in place of lesson `old`: in the trainer's list, the courses, the progress and the open runs.
-    pub(super) fn revise_lesson(&mut self, old: &str, new: &'static Arc<Lesson>) {
+    pub(crate) fn revise_lesson(&mut self, old: &str, new: &'static Arc<Lesson>) {
         self.replace_lesson(old, Some(new.id));
         // Another tab may have removed the old one.
         self.progress.keep_own_lesson(new);

@@ -7,7 +7,6 @@ use faultline_lessons::find;
 use serde::{Deserialize, Serialize};
 
 use super::{SlideEditor, SlideKind};
-use crate::page::sections::SectionCx;
 use crate::page::sections::teach::{Teach, TeachScreen};
 
 /// The room for the earlier texts that Undo can return to after a reload.
@@ -49,9 +48,9 @@ impl SavedSlideEditor {
     }
 
     #[inline(never)]
-    pub(crate) fn restore(&self, teach: &mut Teach, cx: &SectionCx) {
+    pub(crate) fn restore(&self, teach: &mut Teach) {
         let Some(kept) = find(&self.lesson).filter(|lesson| lesson.is_own()) else { return };
-        let mut editor = SlideEditor::new(cx, kept);
+        let mut editor = SlideEditor::new(kept);
         if let Some(edited) = self.text.as_deref().and_then(EditedLesson::read) {
             editor.lesson = Rc::new(edited);
         }

@@ -3,8 +3,8 @@
 use faultline_engine::script::Show;
 use faultline_engine::words::Lang;
 use faultline_lessons::editing::{Edit, Field};
-use faultline_lessons::find;
 use faultline_lessons::plan::Plan;
+use faultline_lessons::{find, own};
 use faultline_player::base::message::{AnyMessage, PageMessage};
 use faultline_player::base::route::Route;
 use faultline_player::base::section::{Editor, Section};
@@ -39,7 +39,12 @@ fn edited(page: &State) -> &str {
 }
 
 fn kept(page: &State) -> Vec<&str> {
-    page.cx.progress.own_lessons.iter().map(|id| &*find(id).unwrap().source).collect()
+    page.cx
+        .progress
+        .own_lessons
+        .iter()
+        .map(|id| own::without_id(&find(id).unwrap().source))
+        .collect()
 }
 
 #[test]
@@ -151,6 +156,11 @@ fn a_slide_shows_why_with_its_sentence_and_a_slide_of_text_gives_the_answer() {
         tab.send(EditorMessage::Edit(part, edit));
     }
     tab.send(EditorMessage::Present);
+    assert!(!tab.cx.is_presenting() && shows(&tab, "has no text yet"));
+    for (field, text) in [(Field::Question, "What helps?"), (Field::Choice(1), "Luck")] {
+        tab.send(EditorMessage::Edit(1, Edit::Type(field, text.into())));
+    }
+    tab.send(EditorMessage::Present);
     let next = |tab: &mut OpenTab| tab.send(LessonMessage::Clicker { onward: true });
     (0..2).for_each(|_| next(&mut tab));
     assert!(recap(tab.player()).is_some() && shows(&tab, "Two."));
@@ -164,6 +174,7 @@ fn a_slide_shows_why_with_its_sentence_and_a_slide_of_text_gives_the_answer() {
 fn the_lessons_that_releases_have_stored_open_unchanged() {
     for session in [
         "ef356f5/trainer-course-lesson-homework",
+        "693f8a5/trainer",
         "114ea0e/lesson-of-a-run",
         "2819c9a/own-lesson-and-homework",
         "9e5a4c9/copied-lesson",

@@ -155,8 +155,12 @@ impl Marking {
     }
 
     pub(crate) fn remove(&mut self, hand_in: &Homework) {
-        self.hand_ins.retain(|own| own != hand_in);
-        self.marks.clear();
+        if let Some(row) = self.hand_ins.iter().position(|own| own == hand_in) {
+            self.hand_ins.remove(row);
+            if row < self.marks.len() {
+                self.marks.remove(row);
+            }
+        }
     }
 
     /// Counts the hand-ins whose exercises are not replayed yet.

@@ -68,6 +68,8 @@ pub enum HomeworkMessage {
     Judged(ProgramVerdict),
     /// Play the solution in a row of the table, to the exercise with this id.
     Watch(usize, String),
+    /// Remove the hand-in of a row.
+    Remove(usize),
     ForgetMarks,
 }
 
@@ -169,6 +171,12 @@ impl RunScreen {
             HomeworkMessage::Judge => marking.judge_some(),
             HomeworkMessage::Judged(verdict) => marking.verdicts.push(verdict),
             HomeworkMessage::Watch(row, exercise) => self.watch_hand_in(cx, row, &exercise),
+            HomeworkMessage::Remove(row) => {
+                let Some(hand_in) = marking.hand_ins().get(row).cloned() else { return };
+                cx.delete(Deleted::HandIn(hand_in.name.clone()), &mut |cx| {
+                    cx.progress.marking.remove(&hand_in)
+                });
+            }
             HomeworkMessage::ForgetMarks => {
                 cx.delete(Deleted::HandIns, &mut |cx| cx.progress.marking.forget());
             }

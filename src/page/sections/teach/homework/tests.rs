@@ -412,3 +412,27 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn one_hand_in_can_be_removed_and_comes_back_by_undo() {
+    let mut page = State::new(Lang::En, true);
+    for name in ["student 1", "student 2"] {
+        page.cx.progress.marking.add(Homework { name: name.into(), ..Homework::default() });
+    }
+    let names = |page: &mut State| {
+        page.send(HomeworkMessage::Judge);
+        page.cx
+            .progress
+            .marking
+            .rows(Lang::En)
+            .iter()
+            .map(|(name, _)| *name)
+            .collect::<Vec<_>>()
+            .join(", ")
+    };
+    page.send(HomeworkMessage::Remove(0));
+    let Some(Notice::Deleted(_, at)) = page.cx.notice() else { panic!("no offer of Undo") };
+    assert_eq!(names(&mut page), "student 2");
+    page.send(PageMessage::Undelete(at));
+    assert_eq!(names(&mut page), "student 2, student 1");
+}

@@ -90,9 +90,10 @@ fn MaterialsDialog(MaterialsProps { plan, .. }: &MaterialsProps) -> Html {
     let agenda = |has_link: bool| {
         html! {
             <>
-                <figure>{ qr(lang, &link) }{ local.clone() }</figure>
+                <figure>{ qr(lang, &link) }</figure>
                 <h1>{ title }</h1>
                 { schedule(lang, plan) }
+                { local.clone() }
                 if has_link { <p>{ link.clone() }</p> }
             </>
         }

@@ -142,6 +142,7 @@ fn run(from: &mut Reader) -> Option<SavedRun> {
         branches: from.list(branch)?,
         lacks_a_fault: false,
         has_new_fix: false,
+        deletion: None,
     };
     Some(SavedRun {
         tryout: None,

@@ -3,6 +3,7 @@ use faultline_engine::{BranchId, Instruction};
 use faultline_kernel::{Action, NodeId, Refusal};
 
 pub(crate) mod drag;
+mod first_fault;
 mod goal_drag;
 mod irrelevant;
 mod menu;

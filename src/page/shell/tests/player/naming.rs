@@ -2,6 +2,7 @@
 
 use faultline_engine::Script;
 use faultline_engine::words::Lang;
+use faultline_player::base::choices::Dialog;
 use faultline_player::base::message::PageMessage;
 use faultline_player::player::free_play::moves::FreePlayMessage;
 use faultline_player::player::{PlayerMessage, scripts};
@@ -96,4 +97,27 @@ fn a_name_stays_text() {
         assert!(shows(&page, name), "{name}");
     }
     assert!(!shows(&page, "<b>&\"x"));
+}
+
+#[test]
+fn rush_hour_keeps_the_names() {
+    let mut page = broken_draft();
+    name(&mut page, NAMES);
+    let rush = page.playground.rush_of(page.run().look().setup()).unwrap();
+    page.send(PageMessage::Go(rush));
+    assert!(shows(&page, "pay-7f9c") && !shows(&page, ">worker-a<"));
+}
+
+#[test]
+fn no_explanation_has_a_pronoun_that_a_renamed_customer_would_keep() {
+    let declared = faultline_lessons::mistakes::loaded_files().to_lowercase();
+    assert!(![" her ", " she ", "她"].iter().any(|pronoun| declared.contains(pronoun)));
+}
+
+#[test]
+fn share_under_your_code_offers_a_lesson_or_says_why_not() {
+    let mut page = broken_draft();
+    page.send(PageMessage::Follow("code/python".into()));
+    page.send(PageMessage::Dialog(Some(Dialog::Share)));
+    assert!(shows(&page, "not of your own program"));
 }

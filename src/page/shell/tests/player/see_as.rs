@@ -113,3 +113,22 @@ fn a_machines_menu_gives_no_answer_away_before_a_question() {
     assert!(shows(&page, "come after the lesson’s questions"));
     assert_eq!(page.cx.jobs.request(Topic::Alike), None);
 }
+
+#[test]
+fn why_leads_to_it_and_at_the_runs_end_it_does_not_ask_to_step_on() {
+    let mut page = at("playground/commit/two-phase");
+    page.send(FreePlayMessage::Approach(0));
+    page.send(PageMessage::AskWhy(String::new()));
+    assert!(shows(&page, "see-as-ways"));
+    page.send(SeeAsMessage::Open(BANK_NORTH));
+    assert!(asked_see_as(page.player()).is_some() && !shows(&page, "why-head"));
+
+    let mut page = seen_as_bank("playground/commit/two-phase");
+    for (message, words) in
+        [(PlayerMessage::Step, "Step on"), (PlayerMessage::ToEnd, "Nothing more reaches it")]
+    {
+        page.send(message);
+        answer(&mut page);
+        assert!(shows(&page, words), "{words}");
+    }
+}

@@ -1,8 +1,8 @@
 //! Tests of the runs that look alike: the textbook's cases as they are told, and a check of every offered run by its records.
 
 use faultline_arenas::ledger::Booked;
-use faultline_arenas::weakness::Weakness;
-use faultline_kernel::{Life, Span};
+use faultline_arenas::weakness::{SpotFault, Weakness};
+use faultline_kernel::{Action, Life, NodeId, Span};
 
 use super::*;
 use crate::catalog::{self, Entry, Setup};
@@ -206,8 +206,8 @@ fn a_lost_reply_looks_like_a_lost_request() {
     assert_eq!(
         seen_as(&run, "transfers"),
         [
-            "“charged” from bank-north to the service is lost. bank-north has debited 100.00.",
-            "“charge 7” from the service to bank-north is lost. bank-north has not debited 100.00.",
+            "At step 5, “charged” from bank-north to the service was lost. bank-north has debited 100.00.",
+            "At step 3, “charge 7” from the service to bank-north was lost. bank-north has not debited 100.00.",
         ]
     );
 }
@@ -219,8 +219,8 @@ fn a_saga_cannot_tell_whether_its_step_was_carried_out() {
     assert_eq!(
         seen_as(&run, "transfers"),
         [
-            "bank-south has crashed. bank-south has not credited 100.00.",
-            "“booked” from bank-south to the orchestrator is lost. bank-south has credited 100.00.",
+            "At step 4, bank-south crashed. bank-south has not credited 100.00.",
+            "At step 6, “booked” from bank-south to the orchestrator was lost. bank-south has credited 100.00.",
         ]
     );
 }
@@ -236,9 +236,9 @@ fn a_bank_in_doubt_cannot_tell_a_commit_from_an_abort() {
     assert_eq!(
         seen_as(&in_doubt(), "bank-north"),
         [
-            "The coordinator has crashed. bank-south has not credited 100.00. The coordinator has not decided.",
-            "bank-north is cut off. bank-south has credited 100.00.",
-            "The coordinator is cut off. The coordinator has decided to abort.",
+            "At step 4, the coordinator crashed. bank-south has not credited 100.00. The coordinator has not decided to abort.",
+            "At step 6, bank-north was cut off. bank-south has credited 100.00.",
+            "At step 6, the coordinator was cut off. The coordinator has decided to abort.",
         ]
     );
 }
@@ -250,9 +250,9 @@ fn the_other_banks_answer_rules_out_that_it_has_committed_but_not_that_the_coord
     let ruled_out = Alike::ruled_out(&run, bank).unwrap();
     assert_eq!(
         captions(&ruled_out)[1..],
-        ["bank-north is cut off. bank-south has credited 100.00."]
+        ["At step 6, bank-north was cut off. bank-south has credited 100.00."]
     );
-    assert!(ruled_out_by(Lang::En, &run).ends_with("from bank-south."));
+    assert!(ruled_out_by(Lang::En, &run, &ruled_out.others[0]).ends_with("from bank-south."));
     let others = seen_as(&until_time_out(run, "bank-north"), "bank-north");
     for fact in ["has decided to commit.", "has decided to abort."] {
         assert!(others.iter().any(|caption| caption.ends_with(fact)), "{others:?}");
@@ -269,8 +269,11 @@ fn a_decision_that_was_neither_synced_nor_sent_is_no_decision() {
         captions.into_iter().find(|caption| caption.ends_with("decided to commit.")).unwrap()
     };
     let fact = "The coordinator has decided to commit.";
-    assert_eq!(committed("forced"), format!("The coordinator has crashed. {fact}"));
-    assert_eq!(committed("lazy"), format!("The coordinator is cut off. {fact}"));
+    assert_eq!(
+        committed("forced"),
+        format!("At step 7, the coordinator crashed before sending. {fact}")
+    );
+    assert_eq!(committed("lazy"), format!("At step 7, the coordinator was cut off. {fact}"));
 }
 
 #[test]
@@ -281,7 +284,10 @@ fn commit_rules_out_that_the_coordinator_crashes_before_it_decides() {
     let run = until_next_step_of(prepared, "bank-north");
     let ruled_out = Alike::ruled_out(&run, node(&run, "bank-north")).unwrap();
     assert_eq!(captions(&ruled_out), offered);
-    assert_eq!(ruled_out_by(Lang::En, &run), "Ruled out by “COMMIT” from the coordinator.");
+    assert_eq!(
+        ruled_out_by(Lang::En, &run, &ruled_out.others[0]),
+        "Ruled out by “COMMIT” from the coordinator."
+    );
 }
 
 #[test]
@@ -290,8 +296,8 @@ fn a_follower_cannot_tell_a_dead_leader_from_one_that_is_cut_off() {
     assert_eq!(
         seen_as(&until_time_out(run, "replica-b"), "replica-b"),
         [
-            "replica-a has crashed. replica-a does not lead.",
-            "replica-a is cut off. replica-a believes that it leads.",
+            "At step 20, replica-a crashed. replica-a does not lead.",
+            "At step 26, replica-a was cut off. replica-a believes that it leads.",
         ]
     );
 }
@@ -302,7 +308,7 @@ fn a_crash_does_not_undo_what_a_replica_has_credited() {
         "run agree/raft\nplay until replica-a leads\nsubmit deposit at replica-a\nplay 200ms\ncrash replica-a",
     );
     let captions = seen_as(&until_time_out(run, "replica-b"), "replica-b");
-    let cut_off = "replica-a is cut off. replica-a believes that it leads.";
+    let cut_off = "At step 35, replica-a was cut off. replica-a believes that it leads.";
     assert!(captions.iter().any(|caption| caption == cut_off), "{captions:?}");
 }
 
@@ -314,7 +320,7 @@ fn a_holder_reads_the_same_with_and_without_a_later_pause() {
     let read = run.position();
     assert_eq!(run.record(read).unwrap().arrived.as_ref().unwrap().text, "200 unpaid");
     let calm = "No fault follows. In the end: Order 42 charged once.";
-    let paused = "Next, worker-a is paused for 40 s. In the end: Order 42 charged twice.";
+    let paused = "At step 7, worker-a will be paused for 40 s. Then: order charged twice.";
     assert_eq!(seen_as(&run, "worker-a"), [calm, paused]);
 
     let pause = Instruction::Do(Action::Pause(node(&run, "worker-a")));

@@ -30,6 +30,7 @@ const FOLDED: Text = Text::new("… {} steps …", "… {} 步 …");
 const MOST_STEPS: usize = 8;
 /// The factor by which the axis may be squeezed before steps are left out.
 const TIGHTEST: f64 = 1.45;
+const HIGHEST_LANE: f64 = 110.0;
 
 /// A run up to the end of its figure.
 pub struct AlikeRun {
@@ -115,15 +116,22 @@ impl Viewer {
 }
 
 impl Viewpoint {
-    /// Lays out runs in which `node` has seen the same, each `width` pixels wide. There must be at least one.
+    /// Lays out runs in which `node` has seen the same, each `width` pixels wide. There must be at least one. The lanes
+    /// move apart if `height` pixels leave room for that.
     #[inline(never)]
-    pub fn of(runs: &[AlikeRun], node: NodeId, width: f64, lang: Lang) -> Viewpoint {
-        let (viewport, _) = Viewport::enlarged((width, 0.0), lang);
+    pub fn of(
+        runs: &[AlikeRun],
+        node: NodeId,
+        (width, height): (f64, f64),
+        lang: Lang,
+    ) -> Viewpoint {
+        let (viewport, factor) = Viewport::enlarged((width, 0.0), lang);
         let (own, mut room) = (OwnSteps::of(runs, node), MOST_STEPS);
         loop {
             let choice = own.choose(room);
-            let height = (52.0 + choice.lane_height() * choice.figures[0].lanes.len() as f64)
-                .max(Frame::STRIP);
+            let with_lanes = |lane: f64| 52.0 + lane * choice.figures[0].lanes.len() as f64;
+            let least = with_lanes(choice.lane_height()).max(Frame::STRIP);
+            let height = (height / factor).min(with_lanes(HIGHEST_LANE)).max(least).floor();
             let viewport = Viewport { height, ..viewport };
             let frame = choice.figures[0].frame(&viewport);
             if room == 2 || choice.least_length(lang) <= TIGHTEST * frame.length() {

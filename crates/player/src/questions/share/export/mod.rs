@@ -44,7 +44,7 @@ pub enum Export {
     /// Drawings, each in an element whose `data-file` names its file, and the name of their archive.
     Pictures(Format, String, Html),
     /// A run up to its current step, and its title.
-    Film(Run, String),
+    Film(Box<Run>, String),
     Mermaid(RunTextAsk),
     /// The HTML that embeds a run, given its link and the query to add.
     Embed(String, String),

@@ -6,9 +6,10 @@ use faultline_lessons::chapters::{CHAPTERS, Chapter};
 use faultline_lessons::exercise::{Exercise, ExerciseKind};
 use faultline_lessons::levels::{self, Level};
 use faultline_player::widgets::busy;
-use faultline_player::widgets::context::{send, sender, use_lang};
+use faultline_player::widgets::context::{on_press, send, sender, use_lang};
 use faultline_player::widgets::download::download;
 use faultline_player::widgets::files::{MOST_WORK_MB, read_all, take_chosen};
+use faultline_player::widgets::icons::{Icon, icon};
 use faultline_player::widgets::prose::prose;
 use faultline_player::widgets::sharing::{
     COPY_OF, Copied, LOCAL, link_for_others, links_are_local,
@@ -43,6 +44,7 @@ const DROP: Text = Text::new("Drop files here, or choose them", "把文件拖到
 const JUDGING: Text = Text::new("Judging: {} to go…", "正在判定，还剩 {} 份……");
 const HAND_INS: Text = Text::new("Hand-ins", "已交的作业");
 const SAVE: Text = Text::new("Save as CSV", "保存为 CSV");
+const REMOVE: Text = Text::new("Remove this hand-in", "删除这份作业");
 const FORGET: Text = Text::new("Clear the table", "清空表格");
 
 #[derive(Properties, PartialEq)]
@@ -185,6 +187,10 @@ fn table(lang: Lang, marking: &Marking, is_complete: bool) -> Option<Html> {
                 <th scope="row"><bdi>{ name.to_string() }</bdi></th>
                 <td>{ format!("{}/{}", solved(marks), given(marks)) }</td>
                 { for marks.iter().map(|mark| cell(nth, mark)) }
+                <td>
+                    <button type="button" class="quiet small" title={REMOVE.say(lang)} aria-label={labelled(lang, REMOVE.say(lang), name)}
+                        onclick={on_press(HomeworkMessage::Remove(nth))}>{ icon(Icon::Close) }</button>
+                </td>
             </tr>
         }
     };
@@ -196,7 +202,7 @@ fn table(lang: Lang, marking: &Marking, is_complete: bool) -> Option<Html> {
             <div tabindex="0">
                 <table>
                     <caption>{ labelled(lang, HAND_INS.say(lang), &rows.len().to_string()) }</caption>
-                    <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+                    <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ head }</th> }) }<td /></tr></thead>
                     <tbody>{ for rows.iter().enumerate().map(row) }</tbody>
                 </table>
             </div>

@@ -75,7 +75,7 @@ pub(super) fn AlikeRuns(AlikeRunsProps { shown, node }: &AlikeRunsProps) -> Html
     };
     let (w, runs) =
         (area.w / 2.0 - 6.0, replayed(&run, run.position(), &report.others[..1], false));
-    let figures = Viewpoint::of(&runs, *node, w / ENLARGED, lang);
+    let figures = Viewpoint::of(&runs, *node, (w / ENLARGED, 0.0), lang);
     let name = &narrate::spoken_names(lang, run.world())[node.index()];
     let title = narrate::capitalised(fill(ALIKE[0].say(lang), &[name]));
     let mut drawn =

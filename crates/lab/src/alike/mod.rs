@@ -1,5 +1,8 @@
 //! The runs that one machine cannot tell from the user's, as the page asks for them and gets them.
 
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+
 use faultline_arenas::program::Language;
 use faultline_engine::explain::alike::Alike;
 use faultline_engine::words::Lang;
@@ -56,7 +59,7 @@ impl AlikeAsk {
 /// The sentence above a run's figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Caption {
-    /// The fault, such as "The coordinator has crashed."
+    /// The fault, such as "At step 7, the coordinator crashed."
     pub fault: String,
     /// The fact in which the run differs, such as "bank-south has credited Bob." It may be empty.
     pub fact: String,
@@ -122,9 +125,10 @@ impl AlikeTask {
         let caption = |(fault, fact)| Caption { fault, fact };
         if self.has_runs {
             if let Some(before) = Alike::ruled_out(run, *machine) {
-                let by = words::ruled_out_by(*lang, run);
-                let say =
-                    |other| (caption(words::other_caption(*lang, &before, other)), by.clone());
+                let say = |other| {
+                    let struck = caption(words::other_caption(*lang, &before, other));
+                    (struck, words::ruled_out_by(*lang, run, other))
+                };
                 self.report.ruled_out = before.others.iter().map(say).collect();
             }
             (self.job, self.report.is_done) = (None, true);
