@@ -205,3 +205,33 @@ test("on a phone, How it works opens with its title, and ends in the Playground"
   await page.locator(".playground").getByRole("heading", { name: "Saga" }).waitFor();
   await close();
 });
+
+test("below a long diff, Apply is in sight on every laptop", async () => {
+  const { page, close } = await open({ path: "#playground/checkout/webhooks/draft" });
+  for (const name of [/^Hint/, /^Show me/, /^See why/]) await page.getByRole("button", { name }).first().click();
+  for (const size of [LAPTOP, { width: 1280, height: 800 }, { width: 1440, height: 900 }]) {
+    await page.setViewportSize(size);
+    await assertInSight(page.locator(".fix-card.open [name=apply]"));
+  }
+  await close();
+});
+
+test("on a phone, given logs have their candidates in sight", async () => {
+  const { page, close } = await open({ ...PHONE, height: 664, path: "#playground/agree/raft" });
+  await button(page, "Edit logs").tap();
+  await page.getByLabel("replica-a", { exact: true }).fill("1 1 2\n1 1\n1\n1 2\n1");
+  await button(page, "Start").tap();
+  await expect(page.locator(".election button")).toHaveCount(5);
+  for (const part of await page.locator(".election :is(h3, button)").all()) await assertInSight(part);
+  await close();
+});
+
+test("on a small laptop, See as has three runs in sight", async () => {
+  const { page, close } = await open({ ...LAPTOP, path: "#playground/commit/three-phase" });
+  await page.locator(".tries .line").first().click();
+  await page.locator("[name=explore]").click();
+  await page.locator(".explore").getByRole("button", { name: "bank-south" }).click();
+  await expect(page.locator(".alike-card")).toHaveCount(3);
+  for (const card of await page.locator(".alike-card").all()) await assertInSight(card);
+  await close();
+});

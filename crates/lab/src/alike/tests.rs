@@ -63,7 +63,7 @@ fn is_true_fault(run: &Timeline, said: &str) -> bool {
             && what.contains(" will ") == is_ahead
             && (is_ahead || holds.is_none_or(|holds| holds != is_over))
             && is_named(fault.victim)
-            && (what.contains("cut off")
+            && (what.contains("cut off") && !what.contains("cut off from")
                 || cuts.clone().all(|(from, to)| is_named(from) && is_named(to)))
     })
 }

@@ -208,15 +208,11 @@ fn label_arrows(
     }
 }
 
-/// Labels the arrows whose text no other arrow of their round has.
+/// Labels the arrows that have no label yet.
 fn label_other_arrows(space: &mut Space<'_>, arrows: &mut [Arrow]) {
-    for nth in 0..arrows.len() {
-        let arrow = &arrows[nth];
-        let says_it = |other: &Arrow| {
-            other.label.is_some() && (other.round, &other.short) == (arrow.round, &arrow.short)
-        };
-        if !arrow.is_tagged && !arrow.is_idle && !arrows.iter().any(says_it) {
-            arrows[nth].label = space.near(&arrow.route, std::slice::from_ref(&arrow.short));
+    for arrow in arrows {
+        if arrow.label.is_none() && !arrow.is_tagged && !arrow.is_idle {
+            arrow.label = space.near(&arrow.route, std::slice::from_ref(&arrow.short));
         }
     }
 }

@@ -147,7 +147,7 @@ pub(super) fn changed_links(lang: Lang, names: &[String], made: &Interference) -
     list(lang, &Vec::from_iter(links.clone().filter_map(wire)))
 }
 
-fn changed_link(instruction: &Instruction) -> Option<(NodeId, NodeId)> {
+pub(super) fn changed_link(instruction: &Instruction) -> Option<(NodeId, NodeId)> {
     match *instruction {
         Instruction::Do(Action::Cut(from, to) | Action::Heal(from, to)) => Some((from, to)),
         _ => instruction.slow().map(|slow| (slow.from, slow.to)),

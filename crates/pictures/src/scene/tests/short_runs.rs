@@ -41,6 +41,18 @@ fn two_phase_commit_has_ten_labels_and_two_phases_at_every_size() {
 }
 
 #[test]
+fn under_a_held_crash_two_phase_commit_keeps_its_ten_labels() {
+    let run = played(TRANSFER);
+    for size in SIZES {
+        let sight = Sight::up_to(run.len(), Viewport::enlarged(size, Lang::En).0);
+        let sight =
+            Sight { is_bare: true, has_pins: true, lettering: Lettering::Complete, ..sight };
+        let scene = Scene::in_sight(&run, &sight);
+        assert_eq!((unlabelled(&scene), clash(&scene)), (vec![], None), "{size:?}");
+    }
+}
+
+#[test]
 fn each_protocol_names_its_own_phases() {
     let transfer = |protocol| format!("run commit/{protocol}\nat 0s submit transfer 7");
     for (script, names) in [

@@ -3,14 +3,14 @@
 use faultline_arenas::simulation::Health;
 use faultline_arenas::weakness::SpotFault;
 use faultline_kernel::text::fill;
-use faultline_kernel::{Action, Jump};
+use faultline_kernel::{Action, Jump, NodeId};
 
-use super::super::fragments::{factor, name, quoted, sentence, span};
-use super::super::instructions::changed_links;
+use super::super::fragments::{factor, list, name, quoted, sentence, span};
+use super::super::instructions::{changed_link, changed_links};
 use super::super::labels::phrase;
 use super::super::names::spoken_names;
 use crate::words::{Lang, Text, say};
-use crate::{Instruction, RunFault, Timeline};
+use crate::{Instruction, Interference, RunFault, Timeline};
 
 /// Describes the fault of `step` as seen from the run's current step. `is_further` means that the run has the user's
 /// fault too.
@@ -71,11 +71,23 @@ fn clause(lang: Lang, run: &Timeline, fault: &RunFault) -> ([Text; 2], String, S
             message(),
             Some(span(lang, fault.lasts.unwrap_or(by))),
         ),
-        Action::Cut(..) if fault.kind(run) == SpotFault::Mine => (
-            tenses("{} got cut", "{} will be cut", "链路 {}被切断", "链路 {}将被切断"),
-            links(),
-            None,
-        ),
+        Action::Cut(..) if fault.kind(run) == SpotFault::Mine => match sides(&fault.made) {
+            Some((alone, others)) => (
+                tenses(
+                    "{} was cut off from {}",
+                    "{} will be cut off from {}",
+                    "{}与 {} 之间的链路被切断",
+                    "{}与 {} 之间的链路将被切断",
+                ),
+                super::subject(lang, &name(&names, alone)),
+                Some(list(lang, &Vec::from_iter(others.iter().map(|node| name(&names, *node))))),
+            ),
+            None => (
+                tenses("{} got cut", "{} will be cut", "链路 {}被切断", "链路 {}将被切断"),
+                links(),
+                None,
+            ),
+        },
         Action::Cut(..) => (
             tenses("{} was cut off", "{} will be cut off", "{}被网络隔离", "{}将被网络隔离"),
             victim,
@@ -114,6 +126,17 @@ fn clause(lang: Lang, run: &Timeline, fault: &RunFault) -> ([Text; 2], String, S
         ),
     };
     (words, subject, detail.unwrap_or_default())
+}
+
+/// Returns the machine at one end of all cut links, and those at the other ends, if each link is cut both ways.
+fn sides(made: &Interference) -> Option<(NodeId, Vec<NodeId>)> {
+    let links = Vec::from_iter(made.instructions.iter().filter_map(changed_link));
+    links.iter().find_map(|&(alone, _)| {
+        let is_mutual =
+            |link: &&(NodeId, NodeId)| link.0 == alone && links.contains(&(link.1, alone));
+        let others = Vec::from_iter(links.iter().filter(is_mutual).map(|link| link.1));
+        (2 * others.len() == links.len()).then_some((alone, others))
+    })
 }
 
 /// Says how far a step got before its machine crashed.
