@@ -9,8 +9,9 @@ use super::super::fragments::{factor, list, name, quoted, sentence, span};
 use super::super::instructions::{changed_link, changed_links};
 use super::super::labels::phrase;
 use super::super::names::spoken_names;
+use crate::replay::interference::Interference;
 use crate::words::{Lang, Text, say};
-use crate::{Instruction, Interference, RunFault, Timeline};
+use crate::{Instruction, RunFault, Timeline};
 
 /// Describes the fault of `step` as seen from the run's current step. `is_further` means that the run has the user's
 /// fault too.
