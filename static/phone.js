@@ -129,7 +129,8 @@ addEventListener("handed", () => seen.drill?.open && draw());
 follow(
   (shown) => {
     if (mine.isOwn && shown.start !== seen.start) mine.isIn = false; // a restart may have lost the last change
-    if (seen?.title[lang] && shown.title[lang] && shown.round !== seen.round) mine = {}; // a vote belongs to its class
+    // A vote belongs to its class. After a restart the rounds are counted anew, and the vote is sent again.
+    if (seen?.title[lang] && shown.start === seen.start && shown.round !== seen.round) mine = {};
     seen = shown;
     if (seen.title[lang] && !hasChosen()) mine = {}; // the server keeps it, and a later class must not get it
     hear(seen.drill);
