@@ -4,12 +4,17 @@
 use faultline_arenas::Role;
 use faultline_arenas::ledger::{Booked, Booking, Claimed, Payment};
 use faultline_arenas::simulation::Health;
+use faultline_engine::catalog::Entry;
+use faultline_engine::explain::weak_spots::MOST_PLAYED;
 use faultline_engine::words::narrate::{is_seen_by, news_of_run, spoken_names};
 use faultline_engine::{Instruction, RunFault, catalog};
 use faultline_kernel::Action;
 use faultline_lessons::stories;
 
 use super::*;
+
+/// The number of steps that are checked of the repetitions in a run without an end.
+const REPEATED_STEPS: usize = 50;
 
 fn report(run: &Timeline, step: usize, machine: NodeId) -> AlikeReport {
     let shown =
@@ -211,7 +216,9 @@ fn suggestions(arena: &str, id: &str) -> impl Iterator<Item = Timeline> {
     stories::scripts(catalog::find(arena, id).unwrap()).skip(1).map(|script| {
         let mut run = script.play().timeline;
         run.play_out();
-        run
+        // Where a machine retries for ever, the run only repeats itself after its last news.
+        let last_news = run.index().news().last().map_or(0, |(step, _)| *step as usize);
+        if run.len() > MOST_PLAYED { run.until(last_news + REPEATED_STEPS) } else { run }
     })
 }
 
@@ -221,22 +228,37 @@ fn sightings(run: &Timeline) -> impl Iterator<Item = (usize, NodeId)> {
     steps.filter(|(step, node)| is_seen_by(run, *node, *step))
 }
 
+/// Lists what is wrong at each step of each of a protocol's suggestions.
+fn flaws_of(entry: &Entry) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for (nth, run) in suggestions(entry.arena.id, entry.id).enumerate() {
+        for (step, machine) in sightings(&run) {
+            let place = format!("{}/{}, suggestion {nth}, step {step}", entry.arena.id, entry.id);
+            wrong.extend(
+                flaws(&run, step, machine).into_iter().map(|flaw| format!("{place}: {flaw}")),
+            );
+        }
+    }
+    wrong
+}
+
 #[test]
 #[ignore = "thorough"]
 fn in_every_suggestion_each_caption_is_true_of_its_run_and_of_no_other() {
-    let mut wrong = Vec::new();
-    for entry in catalog::all().filter(|entry| !entry.knobs.run_programs()) {
-        for (nth, run) in suggestions(entry.arena.id, entry.id).enumerate() {
-            for (step, machine) in sightings(&run) {
-                let place =
-                    format!("{}/{}, suggestion {nth}, step {step}", entry.arena.id, entry.id);
-                wrong.extend(
-                    flaws(&run, step, machine).into_iter().map(|flaw| format!("{place}: {flaw}")),
-                );
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    let entries = catalog::all().filter(|entry| !entry.knobs.run_programs());
+    // Each step takes two searches, so each protocol gets a thread.
+    let wrong = std::thread::scope(|scope| {
+        let checks = Vec::from_iter(entries.map(|entry| scope.spawn(|| flaws_of(entry))));
+        Vec::from_iter(checks.into_iter().flat_map(|check| check.join().unwrap()))
+    });
+    assert!(
+        wrong.is_empty(),
+        "{}",
+        wrong.join(
+            "
+"
+        )
+    );
 }
 
 #[test]
