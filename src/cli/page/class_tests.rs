@@ -420,6 +420,34 @@ fn deleting_the_results_and_undoing_that_goes_on_with_the_same_class() {
 }
 
 #[test]
+fn deleted_results_stay_deleted_after_a_reload() {
+    let mut class = Classroom::presenting();
+    class.press_until(ON, is_open(QUESTION));
+    assert!(class.tap("a", 0));
+    class.exchange_all();
+    class.act(0, PageMessage::Go(Route::Home(Section::Teach)));
+    class.act(0, TeachMessage::ForgetResults);
+    class.reload(0);
+    class.exchange_all();
+    assert_eq!(class.browsers[0].results().len(), 0);
+}
+
+#[test]
+fn the_editor_presents_a_corrected_lesson_to_the_same_class() {
+    let mut class = Classroom::presenting_a_talk();
+    class.press_until(ON, |seen| seen["phase"] == "open");
+    assert!(class.tap("a", 0) && class.tap("b", 1));
+    class.exchange_all();
+    class.act(0, TeachMessage::Edit(class.browsers[0].page.cx.progress.own_lessons()[0]));
+    class.act(0, EditorMessage::Edit(1, Edit::Type(Field::Choice(0), "Nobody".into())));
+    class.act(0, EditorMessage::Present);
+    class.press_until(ON, |seen| seen["phase"] == "open");
+    class.assert_shows(0, "Votes: 2.");
+    class.assert_shows(0, "Nobody");
+    assert_eq!(class.browsers[0].results().len(), 1);
+}
+
+#[test]
 fn a_question_keeps_its_votes_through_a_typo_and_a_new_slide_but_not_through_a_new_choice() {
     let mut class = Classroom::presenting_a_talk();
     let is_asked = |seen: &Value| seen["phase"] == "open";

@@ -2,7 +2,7 @@
 //! reads them, and none of the code that has written them is used.
 
 use faultline_arenas::Role;
-use faultline_arenas::ledger::{Booked, Booking, Claimed, Payment};
+use faultline_arenas::ledger::{Booked, Booking, Cents, Claimed, Payment, Score};
 use faultline_arenas::simulation::Health;
 use faultline_engine::catalog::Entry;
 use faultline_engine::explain::weak_spots::MOST_PLAYED;
@@ -100,23 +100,31 @@ fn is_true_fact(run: &Timeline, said: &str) -> bool {
             || what.contains(&(number + " "))
             || what.contains('.') && !what.contains('(')
     };
-    let has = |is_it: &dyn Fn(&Booking) -> bool| {
-        score
-            .books
-            .payments
-            .iter()
-            .filter(is_about)
+    let has = |score: &Score, is_it: &dyn Fn(&Booking) -> bool| {
+        let payments = score.books.payments.iter().filter(is_about);
+        payments
             .flat_map(|payment| &payment.bookings)
             .any(|booking| booking.at == node && is_it(booking))
     };
-    let has_booked = |sign: i64| {
-        let is_amount = |booking: &Booking| {
-            !what.contains('.') || what.contains(booking.amount.to_string().trim_start_matches('-'))
+    let has_booked = |score: &Score, sign: i64| {
+        // A deposit goes by its number, and a leg of a transfer by its amount.
+        let is_amount = |amount: Cents| {
+            !what.contains('.')
+                || amount.0.signum() == sign
+                    && what.contains(amount.to_string().trim_start_matches('-'))
         };
-        has(&|booking| {
-            booking.state == Booked::Done && booking.amount.0.signum() == sign && is_amount(booking)
-        })
+        has(score, &|booking| booking.state == Booked::Done && is_amount(booking.amount))
     };
+    if what.contains('.') && (what.contains("debited") || what.contains("credited")) {
+        let (sign, mut earlier) = (if what.contains("debited") { -1 } else { 1 }, run.clone());
+        let has_ever = (0..=run.position()).any(|step| {
+            earlier.seek(step);
+            has_booked(&earlier.world().score(), sign)
+        });
+        let says_ever = !what.contains("not ");
+        return (has_ever, has_booked(&score, sign))
+            == (says_ever, says_ever && !what.contains("undone"));
+    }
     let claims = |is_it: &dyn Fn(Claimed) -> bool| {
         score.claims.iter().any(|claim| claim.lane == node && is_it(claim.kind))
     };
@@ -127,9 +135,8 @@ fn is_true_fact(run: &Timeline, said: &str) -> bool {
         .filter(|(_, event)| event.node == node);
     let is_negated = what.contains("not ") || what.contains(" no ");
     let holds = match () {
-        () if what.contains("debited") => has_booked(-1),
-        () if what.contains("credited") => has_booked(1),
-        () if what.contains("stored") => has(&|_| true),
+        () if what.contains("credited") => has_booked(&score, 1),
+        () if what.contains("stored") => has(&score, &|_| true),
         () if what.contains("the lock") => {
             score.claims.iter().any(|claim| claim.whose == node && matches!(claim.kind, Claimed::Held | Claimed::OnRecord))
         }
@@ -279,6 +286,7 @@ fn the_check_refuses_a_wrong_tense_step_machine_or_fact() {
     }
     for fact in [
         "bank-north has not debited 100.00.",
+        "bank-north has debited 100.00, and undone that.",
         "bank-north has not decided to commit.",
         "The coordinator has decided to abort.",
     ] {
@@ -307,4 +315,12 @@ fn kafka_learns_of_a_crash_from_the_heartbeat_that_does_not_come() {
         reasons.any(|reason| reason.starts_with("Ruled out by silence: ")
             && reason.contains("from worker-a"))
     );
+}
+
+#[test]
+fn a_credit_that_was_reversed_is_not_denied() {
+    let run = suggestions("commit", "saga").next().unwrap();
+    let north = names(&run).iter().position(|name| name == "bank-north").unwrap();
+    let own = report(&run, run.len(), NodeId(north as u8)).own;
+    assert_eq!(own.fact, "bank-south has credited 100.00, and undone that.");
 }

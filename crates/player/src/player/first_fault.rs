@@ -3,7 +3,7 @@
 use faultline_arenas::wording::Phrase;
 use faultline_engine::explain::weak_spots::{MOST_PLAYED, SpotOutcome};
 use faultline_engine::words::{Lang, Text};
-use faultline_engine::{Instruction, Timeline};
+use faultline_engine::{Instruction, RunFault, Timeline};
 use faultline_kernel::{Action, InFlight, Span};
 
 use super::Player;
@@ -20,8 +20,16 @@ const HURTS: Text = Text::new(
     "这次运行里只有你的故障，它被放在了会造成损害的时刻。",
 );
 const HARMLESS: Text = Text::new(
-    "This run has only your fault. It adds no harm, whichever step it follows.",
-    "这次运行里只有你的故障。不论放在哪一步之后，它都不会带来损害。",
+    "This run has only your fault. Whichever step it follows, the protocol copes with it.",
+    "这次运行里只有你的故障。不论放在哪一步之后，协议都应付得了。",
+);
+const IDLE: Text = Text::new(
+    "This run has only your fault. It does no harm, because that machine gets no work until another one fails.",
+    "这次运行里只有你的故障。别的机器不出事，这台机器就没有活干，所以没有造成损害。",
+);
+const HARM_ANYWAY: Text = Text::new(
+    "This damage needs no fault: it happens without yours, too. Yours adds none, whichever step it follows.",
+    "这个损害不需要故障：没有你的故障，它照样发生。你的故障放在哪一步都不会雪上加霜。",
 );
 const NO_SUCH_MESSAGE: Text = Text::new(
     "Only the demo’s fault leads to that message, so your fault was added to it.",
@@ -98,6 +106,10 @@ impl LooseFault<'_> {
     }
 }
 
+fn hits_idle_machine(struck: &Timeline, healthy: &Timeline) -> bool {
+    RunFault::all(struck).iter().all(|fault| !healthy.index().takes_part(fault.victim))
+}
+
 impl Player {
     /// Opens the shown film's run in the Playground, with this fault as its only one. Undo leaves a healthy run. Returns
     /// `None` outside a film, and for a repair or a fault that is impossible.
@@ -125,6 +137,8 @@ impl Player {
         let usual = SpotOutcome::harm_of(&healthy).map(|(harm, _)| harm);
         let ((mut struck, made, _), note) = match fault.worst_in(&healthy) {
             Some(worst) if worst.2 > usual => (worst, HURTS),
+            Some(worst) if usual.is_some() => (worst, HARM_ANYWAY),
+            Some(worst) if hits_idle_machine(&worst.0, &healthy) => (worst, IDLE),
             Some(worst) => (worst, HARMLESS),
             None => (fault.strike(&film, film.position(), instructions)?, NO_SUCH_MESSAGE),
         };

@@ -56,7 +56,12 @@ impl RunScreen {
         let (is_first, follows) = (class.term == 0, class.following.is_some());
         let is_outranked = shown.rank() > Some((cx.classroom.exercises.round, class.term));
         if let Some(lead) = &shown.lead {
-            if is_first || follows || is_outranked {
+            // Outside a presentation no screen is sent, so the server may not have heard of this browser's new class.
+            if server == cx.classroom.cohort.server && shown.round < cx.classroom.exercises.round {
+                if is_first {
+                    cx.take_lead();
+                }
+            } else if is_first || follows || is_outranked {
                 self.join(cx, lead, &shown, is_shown);
             }
         } else if !server.is_empty() && server != cx.classroom.cohort.server {
@@ -195,7 +200,7 @@ impl RunScreen {
 
 impl SectionCx {
     /// Makes this browser lead the class, if there is one.
-    pub(super) fn take_lead(&mut self) {
+    pub(crate) fn take_lead(&mut self) {
         if let Some(class) = &mut self.classroom.class {
             // The clock keeps two browsers from choosing the same term.
             class.term = class.term.saturating_add(1).max(self.page.now());

@@ -204,7 +204,7 @@ impl Teach {
         self.screen = TeachScreen::Editor;
     }
 
-    /// Presents a lesson from its title, outside a course.
+    /// Presents a lesson from its title, outside a course. The class stays, as its trainer may only have mended a typo.
     fn present_alone(&mut self, cx: &mut SectionCx, id: &str) {
         enter_presentation(cx);
         cx.close_dialog();
@@ -214,7 +214,7 @@ impl Teach {
         if !run.is_at_prologue() && !run.shows_text() {
             self.run_screen.show_slide(SlidePosition::Opening);
         }
-        cx.begin_class();
+        cx.take_lead();
     }
 
     /// Opens the slide editor if the route leads there. The browser's history has the ids of earlier

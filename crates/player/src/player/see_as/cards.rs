@@ -21,6 +21,8 @@ const OPEN: Text = Text::new("Open this run", "打开这次运行");
 const FIRST_WIDTH: i32 = 1_000;
 /// The height of a card's caption and margin, with room for its third line.
 const CAPTION: i32 = 76;
+/// The height that a caption gains with each further column, as it gets narrower.
+const WRAPPED: i32 = 32;
 
 #[derive(Properties)]
 pub(crate) struct AlikeCardsProps {
@@ -59,7 +61,8 @@ pub(crate) fn AlikeCards(props: &AlikeCardsProps) -> Html {
     let ruler = use_node_ref();
     let (all_wide, all_high) = use_size(&ruler, (0, 0));
     let columns = (all_wide / width.max(1)).max(1) as usize;
-    let height = all_high / (1 + report.others.len()).div_ceil(columns) as i32 - CAPTION;
+    let caption = CAPTION + WRAPPED * (columns as i32 - 1);
+    let height = all_high / (1 + report.others.len()).div_ceil(columns) as i32 - caption;
     let asked =
         (Same(Rc::clone(&props.run)), props.step, report.others.clone(), report.differs_later);
     let runs =

@@ -42,11 +42,20 @@ fn a_pause_replaces_the_films_own_and_charges_twice_at_whichever_step_it_is_made
 }
 
 #[test]
-fn a_fault_that_never_hurts_says_so() {
+fn a_fault_that_never_hurts_says_why() {
     let mut page = State::new(Lang::En, true);
     let worker = node(&page, "worker-b");
     make(&mut page, Action::Pause(worker), Some(Span::s(40)));
-    assert!(faults(&page) == 1 && shows(&page, "It adds no harm, whichever step it follows."));
+    assert!(faults(&page) == 1 && shows(&page, "that machine gets no work"));
+}
+
+#[test]
+fn a_race_that_overdraws_by_itself_is_not_called_harmless() {
+    let mut page = State::new(Lang::En, true);
+    page.send(PageMessage::Follow("learn/double-spend".into()));
+    let app = node(&page, "app-a");
+    make(&mut page, Action::Pause(app), Some(Span::s(40)));
+    assert!(shows(&page, "overdrawn") && shows(&page, "This damage needs no fault"));
 }
 
 #[test]

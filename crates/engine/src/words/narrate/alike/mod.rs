@@ -4,8 +4,9 @@ mod fault;
 #[cfg(test)]
 mod tests;
 
-use faultline_arenas::ledger::{Cents, Settlement};
+use faultline_arenas::ledger::{Cents, PaymentId, Settlement};
 use faultline_arenas::simulation::StepRecord;
+use faultline_kernel::NodeId;
 use faultline_kernel::text::fill;
 
 use super::fragments::{name, quoted, sentence, subject};
@@ -123,6 +124,17 @@ fn ending(lang: Lang, run: &Timeline) -> String {
     say(lang, "In the end: {}.", "最终：{}。", &[&news])
 }
 
+/// Tells whether `node` has fewer bookings for a payment at the run's current step than it had before.
+fn has_undone(run: &Timeline, node: NodeId, payment: PaymentId) -> bool {
+    let changes = run.index().posting_changes().iter();
+    let counts =
+        changes.take_while(|(step, _)| *step as usize <= run.position()).map(|(_, all)| {
+            all.iter().find(|it| (it.at, it.payment) == (node, payment)).map_or(0, |it| it.times)
+        });
+    let (most, latest) = counts.fold((0, 0), |(most, _), times| (times.max(most), times));
+    latest < most
+}
+
 /// Says that a fact has this `answer` in `run`.
 fn fact(lang: Lang, run: &Timeline, difference: &Difference, answer: i64) -> String {
     let world = run.world();
@@ -136,6 +148,10 @@ fn fact(lang: Lang, run: &Timeline, difference: &Difference, answer: i64) -> Str
             let clause = format!("{} {}", request(id), outcome.unwrap_or_default());
             return run.renamed(sentence(lang, &clause));
         }
+        (Fact::Booked(id, amount), 0) if has_undone(run, difference.node, id) => match amount {
+            Cents(..0) => Text::new("{} has debited {}, and undone that", "{}扣款 {} 后又退了款"),
+            _ => Text::new("{} has credited {}, and undone that", "{}入账 {} 后又冲正了"),
+        },
         (Fact::Booked(_, Cents(..0)), 0) => Text::new("{} has not debited {}", "{}没有扣款 {}"),
         (Fact::Booked(_, Cents(..0)), _) => Text::new("{} has debited {}", "{}已扣款 {}"),
         (Fact::Booked(..) | Fact::Credited(_), 0) => {
