@@ -30,7 +30,7 @@ const FOLDED: Text = Text::new("… {} steps …", "… {} 步 …");
 const MOST_STEPS: usize = 8;
 /// The factor by which the axis may be squeezed before steps are left out.
 const TIGHTEST: f64 = 1.45;
-const HIGHEST_LANE: f64 = 110.0;
+const HIGHEST_LANE: f64 = 180.0;
 
 /// A run up to the end of its figure.
 pub struct AlikeRun {
@@ -129,9 +129,12 @@ impl Viewpoint {
         let (own, mut room) = (OwnSteps::of(runs, node), MOST_STEPS);
         loop {
             let choice = own.choose(room);
-            let with_lanes = |lane: f64| 52.0 + lane * choice.figures[0].lanes.len() as f64;
+            let lanes = choice.figures[0].lanes.len() as f64;
+            let with_lanes = |lane: f64| 52.0 + lane * lanes;
+            // The axis is not shown, nor a part of the top lane: see `Viewpoint::visible`.
+            let lane = ((height / factor - 32.0) / (lanes - 0.25)).min(HIGHEST_LANE);
             let least = with_lanes(choice.lane_height()).max(Frame::STRIP);
-            let height = (height / factor).min(with_lanes(HIGHEST_LANE)).max(least).floor();
+            let height = with_lanes(lane).max(least).floor();
             let viewport = Viewport { height, ..viewport };
             let frame = choice.figures[0].frame(&viewport);
             if room == 2 || choice.least_length(lang) <= TIGHTEST * frame.length() {
