@@ -8,7 +8,7 @@
 //! Three rules prevent that:
 //! - A request that is sent again keeps its ticket, as a TCP segment keeps its sequence number.
 //! - Numbers are reused when no older reply can arrive: see [`Numbering`].
-//! - A client that gets no replies runs out of tickets: see [`MOST_UNANSWERED`].
+//! - A client that gets no replies runs out of tickets: see `MOST_UNANSWERED`.
 
 use faultline_kernel::{Dated, NodeId, Span};
 
@@ -53,7 +53,7 @@ pub enum Numbering {
     /// Numbers restart after the reply to a request that was sent only once. The server answers in order over a FIFO
     /// link, so no older reply can follow.
     InOrder,
-    /// A number is reused after [`CYCLE`] answered requests, and never if its request went unanswered. So a late reply
+    /// A number is reused after `CYCLE` answered requests, and never if its request went unanswered. So a late reply
     /// is never accepted, but a *duplicate* that is delayed for a whole cycle is. On a link that both reorders and
     /// duplicates, only unbounded numbers could prevent that.
     Unordered,

@@ -1,7 +1,7 @@
 //! The panels that are open over a player, such as Why? or a dragged fault.
 //!
 //! A panel is a type with [`Panel`], whose defaults suit a small one. The player closes it on Escape and when the player
-//! is left, and cancels its job then. Hooks get the panel as it was: they change it by [`Player::panel_mut`].
+//! is left, and cancels its job then. Hooks get the panel as it was: they change it by `Player::panel_mut`.
 
 use std::any::{Any, TypeId};
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! The timeline: draws a [`Scene`](faultline_pictures::scene::Scene) as SVG, and lets people press, drag and zoom it.
+//! The timeline: draws a [`Scene`] as SVG, and lets people press, drag and zoom it.
 //!
 //! `layout` keeps the scene while only the playhead moves, and `figure` is drawn again only for a new scene. `playhead`
 //! draws the few things that follow each step.

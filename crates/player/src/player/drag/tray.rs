@@ -10,7 +10,7 @@ use crate::player::free_play::stories;
 use crate::player::menu::lengths::{Timers, outlasting};
 use crate::player::run::Run;
 
-/// One fault of each kind. [`with_length`] gives it its length.
+/// One fault of each kind. `with_length` gives it its length.
 pub const TRAY: [SpotFault; 6] = [
     SpotFault::PauseForGood,
     SpotFault::CrashForGood,

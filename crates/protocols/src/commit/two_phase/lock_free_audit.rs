@@ -2,7 +2,7 @@
 //!
 //! A bank's snapshot is the number of transactions that it has committed, and a read from it leaves out all later ones.
 //! Each bank counts for itself, so two snapshots can disagree on whether a transfer has committed. Percolator cures that
-//! with one timestamp for all banks, and the [`Auditor`](faultline_arenas::commit::audit::Auditor) with locks.
+//! with one timestamp for all banks, and the `Auditor` with locks.
 //!
 //! # What is not modelled
 //! A snapshot outlives its bank's crash. The auditor does not retry: if a message is lost, it has no total.
