@@ -39,7 +39,7 @@ test("a course with a lesson of one's own, from its file to the results", async 
   await trainer.getByText("gbk.script: Line 1 is not UTF-8 text.").first().waitFor();
   const notepad = Buffer.from(`\ufeff${MINE}`, "utf16le");
   await trainer.getByLabel("Open lesson files").setInputFiles({ name: "mine.script", mimeType: "text/plain", buffer: notepad });
-  assert.equal(await saved(trainer, "Save as a file"), MINE);
+  assert.equal((await saved(trainer, "Save as a file")).replace(/^# id: .*\n/, ""), MINE);
 
   await trainer.getByRole("checkbox", { name: "Shipped twice" }).check();
   await trainer.getByRole("group", { name: "Chapters" }).getByRole("button", { name: "Your own lessons" }).click();
