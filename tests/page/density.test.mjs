@@ -62,7 +62,8 @@ async function measureLesson([id, parts, isBilingual]) {
     const { top, width, height } = find(".stage").getBoundingClientRect();
     const [isFixIt, hasStage] = [Boolean(find(".fix-it")), !find(".view-timeline, .at-goal")];
     const answer = find(".revealed");
-    const screen = { at: location.hash, isFixIt, hasStage, picture: `${width}×${height} at ${top + scrollY}`, flaws: window.flaws(), ...window.density() };
+    const hasTwoFigures = location.hash.endsWith("/window") || Boolean(find(".alike"));
+    const screen = { at: location.hash, isFixIt, hasStage, hasTwoFigures, picture: `${width}×${height} at ${top + scrollY}`, flaws: window.flaws(), ...window.density() };
     // At its address, a part has no answer to the question before it.
     answer?.style.setProperty("visibility", "hidden");
     screens.push({ ...screen, words: answer ? window.density().words : screen.words, answered: screen.words });
@@ -126,7 +127,7 @@ test("presented at 1280×720, labels have 18 px", async (t) => {
 test("at 390×664, labels have 12 px, and the picture has one size", async (t) => {
   const { screens, label } = await measureAll(t, { width: 390, height: 664, touch: true, isBilingual: true });
   assert(label >= 12);
-  assertStill(screens.filter(({ at }) => !at.endsWith("/window"))); // two maps need more room than a stage
+  assertStill(screens.filter(({ hasTwoFigures }) => !hasTwoFigures)); // two maps or runs need more room than a stage
 });
 
 test("on a small laptop and in Chinese, nothing is sliced or out of sight, and the stage has one size", async (t) => {

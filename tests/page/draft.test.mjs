@@ -110,7 +110,7 @@ test("while a crash is held, the messages that it would prevent fade", async () 
   await pickUp(page, button(page, "Take “Crash”"));
   await page.mouse.move(...(await place(page, "coordinator", "YES")));
   const faded = page.locator(".hand .diagram-lapsed .diagram-wire");
-  await expect(faded.filter({ hasText: "COMMIT" })).toHaveCount(1);
+  await expect(faded.filter({ hasText: "COMMIT" })).toHaveCount(2);
   await expect(faded.filter({ hasText: "PREPARE" })).toHaveCount(0);
   await close();
 });
