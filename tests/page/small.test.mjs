@@ -219,7 +219,7 @@ test("below a long diff, Apply is in sight on every laptop", async () => {
 test("on a phone, given logs have their candidates in sight", async () => {
   const { page, close } = await open({ ...PHONE, height: 664, path: "#playground/agree/raft" });
   await button(page, "Edit logs").tap();
-  await page.getByLabel("replica-a", { exact: true }).fill("1 1 2\n1 1\n1\n1 2\n1");
+  await page.getByLabel("replica-a", { exact: true }).fill("1 1 2\n1 1\n1\n1 3\n1");
   await button(page, "Start").tap();
   await expect(page.locator(".election button")).toHaveCount(5);
   for (const part of await page.locator(".election :is(h3, button)").all()) await assertInSight(part);
